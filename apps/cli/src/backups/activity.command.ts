@@ -59,20 +59,20 @@ function collectEvents(
   backups: readonly StoredBackup[],
   { claims, deaths, backups: healths }: Pick<CheckUpResult, 'claims' | 'deaths' | 'backups'>,
 ): ActivityEvent[] {
-  const own = backups.flatMap(({ backupId, backupVersion, committedAt, policy, words = [] }): ActivityEvent[] => {
-    const { body } = parseEnvelopeOf(policy, 'policy');
-    const asked = `you set policy ${String(body.number)}`;
-    return [
-      { at: committedAt, backupId, what: 'enrolled', text: `version ${String(backupVersion)} was committed` },
-      { at: body.issuedAt, backupId, what: 'policy', text: asked },
-      ...words.flatMap((text): ActivityEvent[] => {
-        const { type, issuedAt } = parseEnvelope(text).body;
-        // A policy here only stores a key on this device, and was never sent.
-        if (type === 'policy') return [];
-        return [{ at: issuedAt, backupId, what: type as 'veto', text: OWNER_ACTIONS[type] ?? type }];
-      }),
-    ];
-  });
+  const own = backups.flatMap(
+    ({ backupId, backupVersion, committedAt, policy, recentStatements = [] }): ActivityEvent[] => {
+      const { body } = parseEnvelopeOf(policy, 'policy');
+      const asked = `you set policy ${String(body.number)}`;
+      return [
+        { at: committedAt, backupId, what: 'enrolled', text: `version ${String(backupVersion)} was committed` },
+        { at: body.issuedAt, backupId, what: 'policy', text: asked },
+        ...recentStatements.map((text): ActivityEvent => {
+          const { type, issuedAt } = parseEnvelope(text).body;
+          return { at: issuedAt, backupId, what: type as 'veto', text: OWNER_ACTIONS[type] ?? type };
+        }),
+      ];
+    },
+  );
   const claimed = claimViews(claims).map(({ words, backupId, kind, status, openedAt, approvals }): ActivityEvent => {
     const who = kind === 'inheritance' ? 'someone as your heir' : 'someone as you';
     const text = `claimed by ${who} (“${words.join(' ')}”): ${status}, ${String(approvals)} approvals`;

@@ -71,7 +71,7 @@ export interface ClaimedBackupStatus extends ClaimableVersion {
 export interface ClaimStatusReport extends ClaimSummary {
   /** Six verification words to read aloud to each guardian. */
   readonly words: readonly string[];
-  /** The claimant details sent to guardians; null for a claim opened by an older release. */
+  /** The claimant details sent to guardians; null if the claim was stored without them. */
   readonly sent: SentDetails | null;
   /** Time at which the delay ends on enough nodes, in milliseconds since 1970; null before the quorum certificate. */
   readonly delayEndsAt: number | null;

@@ -16,15 +16,15 @@ import { uninstalledKeys } from './claim/erased-secrets.js';
 export async function dropClaim(context: Pick<ClientContext, 'store'>, claimId: string): Promise<void> {
   await changeState(context, (state) => {
     const claims = state.claims.filter((claim) => claim.claimId !== claimId);
-    const joins = state.joins?.filter((join) => join.claimId !== claimId);
-    if (claims.length === state.claims.length && joins?.length === state.joins?.length)
+    const joins = state.joins.filter((join) => join.claimId !== claimId);
+    if (claims.length === state.claims.length && joins.length === state.joins.length)
       throw new InputError('NOT_CLAIMED', 'this device has no such claim');
     const kept = state.claims
       .flatMap((claim) => (claim.claimId === claimId ? uninstalledKeys(state, claim) : []))
       .filter(({ newOwnerKey }, at, all) => all.findIndex((each) => each.newOwnerKey === newOwnerKey) === at)
       .filter(({ newOwnerKey }) => state.owners.every(({ key }) => key !== newOwnerKey))
-      // Dated first, because new backups use the newest key.
-      .map(({ federationId, newOwnerKey: key, seed }) => ({ federationId, key, seed, createdAt: 0 }));
-    return { ...state, owners: [...state.owners, ...kept], claims, ...(joins && { joins }) };
+      // Undated, because new backups use the newest key.
+      .map(({ federationId, newOwnerKey: key, seed }) => ({ federationId, key, seed, createdAt: null }));
+    return { ...state, owners: [...state.owners, ...kept], claims, joins };
   });
 }

@@ -4,7 +4,7 @@ import { isReached } from '@wardkeep/protocol/internal';
 import { federationTime } from '../core/clock-correction.js';
 import { changeState, readState, type ClientContext, type DeviceState, type StoredClaim } from '../core/index.js';
 import { getStoredClaim, loadClaim, type OpenedClaim } from './claim/claim-session.js';
-import { eraseBlinds, isFinished, isRecovery, isSaved, marker, takeOversOf } from './claim/erased-secrets.js';
+import { eraseBlinds, isFinished, isRecovery, takeOversOf } from './claim/erased-secrets.js';
 import { queryClaim } from './claim/query-claim.js';
 import { idsOfNewKeys } from './claim/restore-progress.js';
 import { isRenewed } from './recovery/take-over.js';
@@ -37,7 +37,7 @@ export async function finishRecovery(context: ClientContext, input: FinishRecove
   const stored = await getStoredClaim(context, input.claimId);
   if (isFinished(stored) || !isRecovery(stored)) return isFinished(stored);
   const claim = await loadClaim(context, stored.claimId);
-  // Guardians of earlier releases serve a repeated recovery the rotated version.
+  // A repeated recovery may have opened the renewed version, and the guess at the one taken over is then saved too.
   const taken = takeOversOf(stored).find(({ backupId }) => backupId === input.backupId);
   const saved = [input.manifestId, taken?.manifestId];
   await changeState(context, (state) =>
@@ -89,11 +89,10 @@ const isSettled = ({ backups }: DeviceState, claim: StoredClaim): boolean =>
   takeOversOf(claim).every(
     ({ newOwnerKey, manifestId, backupId }) =>
       backups.some((backup) => backup.backupId === backupId && backup.ownerKey === newOwnerKey && isRenewed(backup)) &&
-      claim.attempts.some((guess) => guess.manifestId === manifestId && isSaved(guess)),
+      claim.attempts.some((guess) => guess.manifestId === manifestId && guess.isSaved),
   );
 
 /** The entry stays, so that a check-up recognises the claim as this device's own. */
 function withoutKeys({ wills: _, ...claim }: StoredClaim): StoredClaim {
-  const keys = { signingSeed: marker('saved'), sealingSeed: marker('saved'), lookupId: marker('saved') };
-  return { ...claim, ...keys, status: 'released', takeOvers: [], documents: [], evidenceLists: [] };
+  return { ...claim, keys: null, status: 'released', takeOvers: [], documents: [], evidenceLists: [] };
 }

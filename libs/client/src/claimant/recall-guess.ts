@@ -5,7 +5,7 @@ import { acrossEpochs } from '../core/across-epochs.js';
 import { hasEpochMismatch, quorumError, withProgress, type ClientContext, type StoredAttempt } from '../core/index.js';
 import { textsToTry } from '../secrets/secret-phrase.js';
 import { loadClaim } from './claim/claim-session.js';
-import { isErased } from './claim/erased-secrets.js';
+import { hasBlind } from './claim/erased-secrets.js';
 import { queryClaim } from './claim/query-claim.js';
 import { stretchText } from './recovery/guess.js';
 
@@ -38,7 +38,7 @@ export interface RecalledGuess {
 export async function recallGuess(context: ClientContext, input: RecallGuessInput): Promise<readonly RecalledGuess[]> {
   await cryptoReady();
   const claim = await loadClaim(context, input.claimId);
-  const attempts = claim.stored.attempts.filter((each) => !isErased(each));
+  const attempts = claim.stored.attempts.filter(hasBlind);
   if (attempts.length === 0) return [];
   // The salts are in the manifests, which the device does not store.
   const { backups, responses, outcomes } = await acrossEpochs(

@@ -58,14 +58,7 @@ export async function exportState(context: Pick<ClientContext, 'store' | 'rng'>,
   return `${SEALED}${encodeBase64url(salt)}:${encodeBase64url(sealed)}`;
 }
 
-/**
- * Exports the device state unencrypted, for storage that has its own encryption. The text contains owner keys.
- *
- * @example
- * ```ts
- * await keychain.set('wardkeep', await exportPlainState(context));
- * ```
- */
+/** Exports the device state unencrypted, for storage that has its own encryption. The text contains owner keys. */
 export async function exportPlainState(context: Pick<ClientContext, 'store'>): Promise<string> {
   return `${PLAIN}${encodeBase64url(utf8(encodeDeviceState(await readState(context))))}`;
 }
@@ -78,7 +71,7 @@ export async function exportPlainState(context: Pick<ClientContext, 'store'>): P
  * ```ts
  * const { backups } = await importState(context, text, { passphrase, replace: true });
  * ```
- * @param text - output of {@link exportState} or {@link exportPlainState}; surrounding white space is ignored
+ * @param text - an encrypted or plain export; surrounding white space is ignored
  * @throws InputError STATE_NOT_EMPTY, STATE_MALFORMED, STATE_UNSUPPORTED, PASSPHRASE_MISSING; PASSPHRASE_WRONG, also
  *   for altered text
  */
@@ -87,7 +80,7 @@ export async function importState(
   text: string,
   options: { readonly passphrase?: string; readonly replace?: boolean } = {},
 ): Promise<DeviceState> {
-  const imported = parseDeviceState(await openExport(text.trim(), options.passphrase));
+  const imported = await parseDeviceState(await openExport(text.trim(), options.passphrase));
   return changeState(context, (state) => {
     if (options.replace !== true) {
       if (hasNoKeys(state)) return state.federations.reduce(keepJoined, imported);
@@ -113,7 +106,7 @@ function keepJoined(imported: DeviceState, own: DeviceState['federations'][numbe
   return withFederation(imported, { ...later, token: own.token ?? other.token });
 }
 
-function hasNoKeys({ owners, backups, enrolments, claims, joins = [] }: DeviceState): boolean {
+function hasNoKeys({ owners, backups, enrolments, claims, joins }: DeviceState): boolean {
   return [owners, backups, enrolments, claims, joins].every((list) => list.length === 0);
 }
 

@@ -23,10 +23,9 @@ import {
   type DeviceState,
   type StoredEnrolment,
 } from '../core/index.js';
-import { isPolicyRecord } from '../owner/bundle-plan-key.js';
 import { mailOf, type OwnMail } from '../owner/confirm-mail.js';
 import { membershipView, type FederationView } from './federation-view.js';
-import { isFinished, isSaved } from '../claimant/claim/erased-secrets.js';
+import { isFinished } from '../claimant/claim/erased-secrets.js';
 import { sentDetailsOf, type SentDetails } from '../claimant/claim/sent-details.js';
 import { findObstacle, type RenewalObstacle } from '../owner/enrolment/stored-enrolment.js';
 import { finishesByItself } from '../owner/finish-enrolments.js';
@@ -119,7 +118,7 @@ export interface ClaimOverview {
   /** The last status that guardians reported; `open` before the first query. */
   readonly status: ClaimStatus;
   readonly guesses: readonly Pick<StoredAttempt, 'manifestId' | 'attempt' | 'status' | 'at'>[];
-  /** The claimant details sent to guardians; null for a claim opened by an older release. */
+  /** The claimant details sent to guardians; null if the claim was stored without them. */
   readonly sent: SentDetails | null;
   /** Manifest ids of the versions that it opened, and for which `finishRecovery` was not called. */
   readonly unsaved?: readonly string[];
@@ -183,7 +182,7 @@ export async function deviceOverview(context: ClientContext): Promise<DeviceOver
       })),
     ),
     claims: state.claims.map(claimOverview),
-    joins: (state.joins ?? []).map(({ federationId, claimId, join, joinedAt }) => ({
+    joins: state.joins.map(({ federationId, claimId, join, joinedAt }) => ({
       federationId,
       claimId,
       words: verificationWords(parseEnvelopeOf(join, 'join').id),
@@ -199,7 +198,7 @@ export function claimOverview(claim: DeviceState['claims'][number]): ClaimOvervi
     words: verificationWords(claimId),
     guesses: attempts.map(({ manifestId, attempt, status, at }) => ({ manifestId, attempt, status, at })),
     sent: sentDetailsOf(claim),
-    unsaved: attempts.filter((each) => each.status === 'right' && !isSaved(each)).map(({ manifestId }) => manifestId),
+    unsaved: attempts.filter((each) => each.status === 'right' && !each.isSaved).map(({ manifestId }) => manifestId),
     isFinished: isFinished(claim),
     ...(claim.takeOvers.length > 0 && { isPartlyRestored: true }),
   };
@@ -246,9 +245,12 @@ function backupOverview(
   };
 }
 
-/** A take-over dates from its key. The policies among `words` are records that were never sent. */
-function lastSignedAt({ committedAt, ownerKey, policy, words = [] }: StoredBackup, { owners }: DeviceState): number {
-  const sent = [policy, ...words.filter((text) => !isPolicyRecord(text))];
+/** A take-over dates from its key. */
+function lastSignedAt(
+  { committedAt, ownerKey, policy, recentStatements = [] }: StoredBackup,
+  { owners }: DeviceState,
+): number {
+  const sent = [policy, ...recentStatements];
   const heldSince = owners.find(({ key }) => key === ownerKey)?.createdAt ?? 0;
   return Math.max(committedAt, heldSince, ...sent.map((text) => parseEnvelope(text).body.issuedAt));
 }

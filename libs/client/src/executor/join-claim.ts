@@ -66,7 +66,7 @@ export async function joinClaim(context: ClientContext, input: JoinClaimInput): 
   const claimId = findClaimCode(input.claim) ?? statementIdField.safeParse(input.claim.trim()).data;
   if (claimId === undefined) throw new InputError('INPUT_INVALID', 'not a valid claim code');
   const federation = await openForClaim(context, input.federationId);
-  const known = (await readState(context)).joins?.find((each) => each.claimId === claimId);
+  const known = (await readState(context)).joins.find((each) => each.claimId === claimId);
   const stored = known ?? (await buildAndStore(context, federation, claimId, input));
   try {
     return await sendJoin(context, federation, stored);
@@ -116,7 +116,7 @@ async function buildAndStore(
   };
   await changeState(context, (state) => ({
     ...state,
-    joins: withEntry(state.joins ?? [], entry, (old) => old.claimId === claimId),
+    joins: withEntry(state.joins, entry, (old) => old.claimId === claimId),
   }));
   return entry;
 }

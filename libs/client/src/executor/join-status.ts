@@ -35,7 +35,7 @@ export interface JoinStatusReport extends ClaimSummary {
  */
 export async function joinStatus(context: ClientContext, claimId?: string): Promise<JoinStatusReport> {
   await cryptoReady();
-  const { joins = [] } = await readState(context);
+  const { joins } = await readState(context);
   const stored = joins.findLast((each) => claimId === undefined || each.claimId === claimId);
   if (stored === undefined) throw new InputError('NOT_CLAIMED', 'this device has joined no such claim');
   const session = { signing: signingKeyPairFromSeed(stored.signingSeed.reveal()) };

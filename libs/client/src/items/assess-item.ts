@@ -25,7 +25,7 @@ export interface AssessedItem {
   readonly offer?: StoredBackup;
 }
 
-type Known = Pick<StoredBackup, 'backupId' | 'manifest' | 'label' | 'identity' | 'words' | 'formerContentKey'>;
+type Known = Pick<StoredBackup, 'backupId' | 'manifest' | 'label' | 'identity' | 'bundlePlanKey' | 'formerContentKey'>;
 
 const standingIn = ({ reports, federation }: KeyReports, backupId: BackupId) =>
   standingOf({ backupId, backupVersion: 1 }, reports, federation.config.size).status;

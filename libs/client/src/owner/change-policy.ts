@@ -2,6 +2,7 @@
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import {
   buildPolicy,
+  deriveContentKey,
   parseEnvelopeOf,
   type BackupId,
   type Body,
@@ -21,14 +22,13 @@ import {
   membershipForSealing,
 } from '../core/index.js';
 import { submitToQuorum } from '../core/submit.js';
-import { findContentKey } from './bundle-plan-key.js';
 import { requireChosen } from './health/open-choice.js';
 import { requireStillOwn } from './health/standing.js';
 import { fetchBackupReport, withNewest } from './enrolment/latest-version.js';
 import { prepareForHeirs } from './enrolment/policy-for-heirs.js';
 import { isSameBackup } from './enrolment/seal-version.js';
 import { isSealedFor } from './enrolment/stage-and-commit.js';
-import { highestPolicyNumber, policyNumberOf, wordsAbove } from './enrolment/staged-policies.js';
+import { highestPolicyNumber, policyNumberOf, stagedAbove } from './enrolment/staged-policies.js';
 import { openOwnBackup } from './owner-statement.js';
 import { readPlan } from './read-policy.js';
 
@@ -100,8 +100,10 @@ export async function amendPolicy(
     const inheritance = asked.inheritance && prepareForHeirs(asked.inheritance, signed, config, { issuedAt, unlock });
     const paths = { ...asked, ...(inheritance && { inheritance }) };
     if (!isChoice) requireChosen(report, newest, paths, config.size);
-    // After another device's renewal, the recovered bundle must not open the plan.
-    const contentKey = newest.manifest === stored.manifest ? await findContentKey(stored, owner, number) : undefined;
+    // Until a renewal, the next recovery gets only the bundle's plan key, so the content key must follow from that. After another
+    // device's renewal, the recovered bundle must not open the plan.
+    const bundlePlanKey = newest.manifest === stored.manifest ? stored.bundlePlanKey : undefined;
+    const contentKey = bundlePlanKey && deriveContentKey(bundlePlanKey, { ...stored, number });
     const input = { membership, ownerKey: key, backupId, suite, policy: { number, paths, plan }, issuedAt, contentKey };
     const { policy, parcels } = await buildPolicy(input, context.rng).finally(() => contentKey?.wipe());
     const statement = { text: policy.text, parcels: [...parcels] };
@@ -117,7 +119,7 @@ async function savePolicy(context: ClientContext, changed: StoredBackup): Promis
     ...state,
     backups: state.backups.map((old) =>
       isSameBackup(old, changed)
-        ? { ...old, policy: changed.policy, ...(old.words && { words: wordsAbove(old, policyNumberOf(changed)) }) }
+        ? { ...old, policy: changed.policy, stagedPolicies: stagedAbove(old, policyNumberOf(changed)) }
         : old,
     ),
   }));

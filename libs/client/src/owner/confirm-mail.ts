@@ -19,7 +19,7 @@ export async function mailOf(state: DeviceState, backup: StoredBackup): Promise<
   const plan = (await readPlan(backup, getOwnerKey(state, backup))) ?? EMPTY_PLAN;
   const address = findOwnerMail(plan);
   if (address === null) return null;
-  const known = (state.mails ?? []).find((mail) => mail.address === address);
+  const known = state.mails.find((mail) => mail.address === address);
   const isConfirmed = known !== undefined && known.confirmedAt !== null;
   return { address, isConfirmed, ...(plan.owner.mail === null ? { isFromContact: true } : {}) };
 }
@@ -36,12 +36,12 @@ export async function mailOf(state: DeviceState, backup: StoredBackup): Promise<
  */
 export async function confirmMail(context: ClientContext, code: string): Promise<string | null> {
   const typed = toAsciiDigits(code).replaceAll(/\s/g, '');
-  const found = ((await readState(context)).mails ?? []).find((mail) => mail.code === typed);
+  const found = (await readState(context)).mails.find((mail) => mail.code === typed);
   if (found === undefined) return null;
   const confirmed = { ...found, code: null, confirmedAt: context.clock.now() };
   await changeState(context, (state) => ({
     ...state,
-    mails: (state.mails ?? []).map((mail) => (mail.address === found.address ? confirmed : mail)),
+    mails: state.mails.map((mail) => (mail.address === found.address ? confirmed : mail)),
   }));
   return found.address;
 }

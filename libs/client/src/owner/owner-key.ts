@@ -36,7 +36,7 @@ export function getOwnerKey(
 }
 
 function newestOf(owners: readonly StoredOwner[]): DeviceOwnerKey | null {
-  const stored = owners.toSorted((a, b) => a.createdAt - b.createdAt).at(-1);
+  const stored = owners.toSorted((a, b) => (a.createdAt ?? 0) - (b.createdAt ?? 0)).at(-1);
   return stored === undefined ? null : { key: signingKeyPairFromSeed(stored.seed.reveal()), stored };
 }
 

@@ -18,7 +18,6 @@ import {
   type StoredBackup,
 } from '../core/index.js';
 import { submitToQuorum } from '../core/submit.js';
-import { isPolicyRecord } from './bundle-plan-key.js';
 import { isSameBackup } from './enrolment/seal-version.js';
 import { type DeviceOwnerKey, getOwnerKey } from './owner-key.js';
 
@@ -80,7 +79,7 @@ export async function submitOwnerStatement(
   own: OwnBackup,
   statement: OwnerStatement,
 ): Promise<SubmissionResult> {
-  const earlier = findResendable(own.stored.words ?? [], statement);
+  const earlier = findResendable(own.stored.recentStatements ?? [], statement);
   if (earlier === null) await saveStatement(context, own.stored, statement.text);
   const { text, body } = earlier ?? statement;
   try {
@@ -106,18 +105,17 @@ function findResendable(texts: readonly string[], { body }: OwnerStatement): Own
 }
 
 async function saveStatement(context: ClientContext, stored: StoredBackup, text: string): Promise<void> {
-  const words = [...(stored.words ?? []), text].filter(
-    (each, at, all) => at >= all.length - MAX_STORED_STATEMENTS || isPolicyRecord(each),
-  );
-  await changeBackup(context, stored, { words });
+  const recentStatements = [...(stored.recentStatements ?? []), text].slice(-MAX_STORED_STATEMENTS);
+  await changeBackup(context, stored, { recentStatements });
 }
 
 async function forgetStatement(context: ClientContext, text: string): Promise<void> {
   await changeState(context, (state) => ({
     ...state,
-    backups: state.backups.map((backup) =>
-      backup.words === undefined ? backup : { ...backup, words: backup.words.filter((each) => each !== text) },
-    ),
+    backups: state.backups.map((backup) => ({
+      ...backup,
+      recentStatements: backup.recentStatements?.filter((each) => each !== text),
+    })),
   }));
 }
 

@@ -13,7 +13,6 @@ import {
   type IdentityInput,
 } from '@wardkeep/protocol/internal';
 import type { ClientContext, DeviceState, StoredBackup, StoredEnrolment } from '../core/index.js';
-import { findBundlePlanKey } from './bundle-plan-key.js';
 import { getOwnerKey, type DeviceOwnerKey } from './owner-key.js';
 import { openOwnBackup } from './owner-statement.js';
 import { latestPolicyOf } from './enrolment/staged-policies.js';
@@ -30,7 +29,7 @@ export interface OwnPolicy {
 
 /** @returns the plan of a backup; null if it has none, or this device cannot decrypt it */
 export async function readPlan(
-  stored: Pick<StoredBackup, 'policy' | 'backupId' | 'words' | 'formerContentKey'>,
+  stored: Pick<StoredBackup, 'policy' | 'backupId' | 'bundlePlanKey' | 'formerContentKey'>,
   owner: DeviceOwnerKey,
 ): Promise<Plan | null> {
   const { body } = parseEnvelopeOf(stored.policy, 'policy');
@@ -41,8 +40,7 @@ export async function readPlan(
     if (plan !== null) return plan;
   }
   if (stored.formerContentKey !== undefined) return decryptPlan(body, stored.formerContentKey);
-  const bundlePlanKey = await findBundlePlanKey(stored, owner);
-  return bundlePlanKey === null ? null : openOwnPlan(body, bundlePlanKey).finally(() => bundlePlanKey.wipe());
+  return stored.bundlePlanKey === undefined ? null : openOwnPlan(body, stored.bundlePlanKey);
 }
 
 /** The people whom a pending version names; undefined if it has no plan. */

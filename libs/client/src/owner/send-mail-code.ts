@@ -82,7 +82,7 @@ export async function sendMailCode(
   if (address === null) throw new InputError('INPUT_INVALID', 'the owner has no mail address for this backup');
   const code = makeCode(context.rng);
   await changeState(context, (state) => {
-    const { mails = [] } = state;
+    const { mails } = state;
     const confirmedAt = mails.find((mail) => mail.address === address)?.confirmedAt ?? null;
     const others = mails.filter((mail) => mail.address !== address);
     return { ...state, mails: [...others, { address, code, confirmedAt }].slice(-MAX_MAIL_ADDRESSES) };

@@ -10,7 +10,6 @@ import {
 } from '@wardkeep/protocol/internal';
 import type { ClientContext } from '../core/index.js';
 import { textsToTry } from '../secrets/secret-phrase.js';
-import { findBundlePlanKey } from './bundle-plan-key.js';
 import { fetchLatestVersion, withNewest } from './enrolment/latest-version.js';
 import { openOwnBackup } from './owner-statement.js';
 import { matchesCheckedSalt } from './phrase-check.js';
@@ -25,7 +24,7 @@ export interface SecretPhraseTest {
   readonly federationId?: FederationId | undefined;
 }
 
-/** `unknown` means that the backup has no phrase, is a recovered will that is not renewed yet, or that an earlier release made its newest version. */
+/** `unknown` means that the backup has no phrase, is a recovered will that is not renewed yet, or that the salt of its newest version holds no check of the phrase. */
 export type SecretPhraseMatch = 'match' | 'mismatch' | 'unknown';
 
 /**
@@ -48,11 +47,9 @@ export async function testSecretPhrase(context: ClientContext, test: SecretPhras
   if (path?.unlock !== 'phrase') return 'unknown';
   if (isUnopenedWill(newest)) return 'unknown';
   const phrases = textsToTry(path.unlock, test.phrase).map(normalizeMemorable);
+  const planKey = planKeyOf(owner.key, backupId, suiteOfManifest(newest.manifest));
   // Between a recovery and the renewal, the version still has the former owner's plan key.
-  const keys = [
-    planKeyOf(owner.key, backupId, suiteOfManifest(newest.manifest)),
-    await findBundlePlanKey(stored, owner),
-  ].filter((key) => key !== null);
+  const keys = [planKey, stored.bundlePlanKey].filter((key) => key !== undefined);
   try {
     for (const phrase of phrases) {
       const matches = await matchesCheckedSalt(decodeBase64url(path.salt), keys, phrase);
@@ -61,6 +58,6 @@ export async function testSecretPhrase(context: ClientContext, test: SecretPhras
     }
     return 'mismatch';
   } finally {
-    for (const secret of [...phrases, ...keys]) secret.wipe();
+    for (const secret of [...phrases, planKey]) secret.wipe();
   }
 }

@@ -1,4 +1,4 @@
-/** Earlier releases stored no summary of a wallet's invites. It can be added while the app still names the same guardians. */
+/** Adds the summary of its invites to a wallet that was stored without a valid one. That works while the app still names the same guardians. */
 import type { FedimintWallet } from '@wardkeep/protocol/internal';
 import { changeState, type ClientContext, type DeviceState, type StoredBackup } from '../core/index.js';
 import type { StoredSecret } from '../core/state/contents-state.js';
@@ -12,8 +12,8 @@ function summarised(secret: StoredSecret, backupId: string, wallets: readonly Fe
   const wallet = wallets.find((each) => isCheckOf(check, backupId, each));
   const invites = wallet && findStoredInvites(check, backupId, wallet);
   if (!invites) return secret;
-  const keyedCheck = summariseInvites(backupId, { ...wallet, invites });
-  return keyedCheck === secret.keyedCheck ? secret : { ...secret, keyedCheck };
+  const inviteSummary = summariseInvites(backupId, { ...wallet, invites });
+  return inviteSummary === secret.inviteSummary ? secret : { ...secret, inviteSummary };
 }
 
 /** Writes only if `state` lacks a summary. */

@@ -1,7 +1,7 @@
 /** Keeps a restore from taking over, or waiting for, the backups of other apps (docs/adr/wallets.md). */
 import { FEDIMINT_WALLET_KIND, findFedimintWallet, type BackupSecret } from '@wardkeep/protocol/internal';
 import type { ClaimStatusReport } from '../claimant/claim-status.js';
-import { isSaved, takeOversOf } from '../claimant/claim/erased-secrets.js';
+import { takeOversOf } from '../claimant/claim/erased-secrets.js';
 import { mayBeWanted } from '../claimant/claim/restore-progress.js';
 import type { StoredClaim } from '../core/index.js';
 
@@ -13,7 +13,7 @@ export const appsIn = (secrets: readonly BackupSecret[]): (string | null)[] =>
 
 /** The versions that the user has opened and then left with their owner, by calling `finishRecovery` without a take-over. */
 export function leftVersions(claim: StoredClaim): ReadonlySet<string> {
-  const left = new Set(claim.attempts.filter(isSaved).map(({ manifestId }) => manifestId));
+  const left = new Set(claim.attempts.filter(({ isSaved }) => isSaved).map(({ manifestId }) => manifestId));
   for (const { manifestId } of takeOversOf(claim)) left.delete(manifestId);
   return left;
 }

@@ -1,5 +1,5 @@
 /** Loads and updates a stored claim and its session keys. */
-import { sealingKeyPairFromSeed, signingKeyPairFromSeed, type Rng } from '@wardkeep/crypto/internal';
+import { sealingKeyPairFromSeed, signingKeyPairFromSeed, type Rng, type SecretBytes } from '@wardkeep/crypto/internal';
 import {
   signStatement,
   type ClaimSession,
@@ -19,7 +19,6 @@ import {
   type ClientContext,
   type JoinedFederation,
 } from '../../core/index.js';
-import { isFinished } from './erased-secrets.js';
 
 /** A device that opened or joined a claim, with the key that authorises its queries. */
 export interface ClaimParticipant {
@@ -31,6 +30,8 @@ export interface ClaimParticipant {
 /** A claim that this device opened, with its session keys. */
 export interface OpenedClaim extends ClaimParticipant {
   readonly session: ClaimSession;
+  /** Lookup id of the claimed identity. */
+  readonly lookupId: SecretBytes;
   /** A snapshot from the time of loading. */
   readonly stored: StoredClaim;
 }
@@ -53,13 +54,14 @@ export async function getStoredClaim(context: ClientContext, claimId?: string): 
  */
 export async function loadClaim(context: ClientContext, claimId?: string): Promise<OpenedClaim> {
   const stored = await getStoredClaim(context, claimId);
-  if (isFinished(stored)) throw new InputError('NOT_CLAIMED', 'this recovery is finished, and its keys are erased');
+  const { keys } = stored;
+  if (keys === null) throw new InputError('NOT_CLAIMED', 'this recovery is finished, and its keys are erased');
   const session = {
-    signing: signingKeyPairFromSeed(stored.signingSeed.reveal()),
-    sealing: sealingKeyPairFromSeed(stored.sealingSeed.reveal()),
+    signing: signingKeyPairFromSeed(keys.signingSeed.reveal()),
+    sealing: sealingKeyPairFromSeed(keys.sealingSeed.reveal()),
   };
   const federation = await openFederation(context, stored.federationId);
-  return { federation, claimId: stored.claimId, session, stored };
+  return { federation, claimId: stored.claimId, session, lookupId: keys.lookupId, stored };
 }
 
 /** Updates a stored claim and returns the new entry. */

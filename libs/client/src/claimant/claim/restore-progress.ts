@@ -10,7 +10,7 @@ import {
 import type { DeviceState, Dispute, StoredClaim } from '../../core/index.js';
 import type { ClaimedWill } from '../wills/will-status.js';
 import type { ClaimSummary } from './claim-summary.js';
-import { isRecovery, isSaved, takeOversOf, uninstalledKeys } from './erased-secrets.js';
+import { isRecovery, takeOversOf, uninstalledKeys } from './erased-secrets.js';
 import type { AgreedBackup, QueriedClaim } from './query-claim.js';
 
 /** One backup under the claimed identity, however many of its versions are listed. */
@@ -129,7 +129,9 @@ export function restoredEarlier(
   const replaced = new Set(preferOwn(claim, listed).map(makerOf));
   if (owners.some(({ key }) => replaced.has(key))) return [];
   const since = Math.min(...claims.filter(isRecovery).map(({ openedAt }) => openedAt));
-  const keys = new Set(owners.filter(({ createdAt }) => createdAt >= since).map(({ key }) => key));
+  const keys = new Set(
+    owners.filter(({ createdAt }) => createdAt !== null && createdAt >= since).map(({ key }) => key),
+  );
   const isHeld = (version: AgreedBackup): boolean =>
     backups.some(
       ({ manifest, ownerKey }) =>
@@ -181,7 +183,9 @@ export function restoreItems(
     const guesses = claim.attempts.filter(({ manifestId }) => ids.has(manifestId));
     const isRotated = state.backups.every((each) => each.backupId !== backupId || each.receipts.length > 0);
     const isFinished =
-      taken === undefined ? earlierIds.has(backupId) : restored.has(backupId) && isRotated && guesses.some(isSaved);
+      taken === undefined
+        ? earlierIds.has(backupId)
+        : restored.has(backupId) && isRotated && guesses.some(({ isSaved }) => isSaved);
     const { deletedAt, isDeletionVoid, dispute } = newest;
     const isExpired = unavailable.some((each) => each.backupId === backupId && each.reason === 'expired');
     const status = isExpired

@@ -22,7 +22,7 @@ interface SentHeir {
   readonly otherNames: readonly IdentityInput[];
 }
 
-/** @returns null for a claim opened by an older release */
+/** @returns null if the claim was stored without its details */
 export function sentDetailsOf({ sent, openedAt }: Pick<StoredClaim, 'sent' | 'openedAt'>): SentDetails | null {
   if (sent === undefined) return null;
   const describe = (typed: typeof sent.identity) => {

@@ -11,7 +11,7 @@ import {
   type JoinedFederation,
 } from '../../core/index.js';
 import { requestHealth } from '../../owner/health/request.js';
-import { eraseBlinds, isPlanKeyFor, uninstalledKeys } from '../claim/erased-secrets.js';
+import { eraseBlinds, uninstalledKeys } from '../claim/erased-secrets.js';
 import { storeTakeOver } from './store-take-over.js';
 
 type PendingKey = ReturnType<typeof uninstalledKeys>[number];
@@ -28,13 +28,12 @@ export async function confirmTakeOvers(context: ClientContext, known: JoinedFede
         ({ outcomes }) => hasEpochMismatch(outcomes),
       );
       if (version === undefined) continue;
-      const { newOwnerKey: key, seed } = pending;
-      const { seed: planKey, contents } = claim.takeOvers.find((entry) => isPlanKeyFor(entry, pending.backupId)) ?? {};
+      const { newOwnerKey: key, seed, bundlePlanKey, contents } = pending;
       // Without the memorable information, any blind may be of the correct text.
       await storeTakeOver(
         context,
         federation,
-        { key, seed, planKey, version: { ...version, ...(contents && { contents }) } },
+        { key, seed, bundlePlanKey, version: { ...version, ...(contents && { contents }) } },
         (old) => eraseBlinds(old, () => 'erased'),
       );
     }

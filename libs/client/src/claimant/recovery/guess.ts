@@ -22,7 +22,7 @@ import {
 } from '@wardkeep/protocol/internal';
 import { readState, WrongMemorableError, type StoredAttempt, type ClientContext, median } from '../../core/index.js';
 import { changeClaim, type OpenedClaim } from '../claim/claim-session.js';
-import { isErased } from '../claim/erased-secrets.js';
+import { hasBlind } from '../claim/erased-secrets.js';
 import type { AgreedBackup } from '../claim/query-claim.js';
 
 /** A blinded guess at the memorable information of one path. */
@@ -61,7 +61,9 @@ export function prepareGuess(
   const input = stretched.input.reveal();
   const reported = new Map([...backup.views].map(([index, view]) => [index, view.lastAttempt]));
   const next = firstAttempt(reported, claim.federation.config.size);
-  const began = claim.stored.attempts.filter((each) => each.manifestId === backup.manifest.id && each.path === path);
+  const began = claim.stored.attempts
+    .filter(hasBlind)
+    .filter((each) => each.manifestId === backup.manifest.id && each.path === path);
   for (const each of began) {
     const again = blind(input, each.blind);
     if (!equalBytes(again.alpha, decodeBase64url(each.alpha))) continue;
@@ -105,7 +107,7 @@ export async function findOtherGuesses(
   const stored = (await readState(context)).claims.flatMap(({ attempts }) => attempts);
   const others: StoredAttempt[] = [];
   for (const { manifest } of listed) {
-    const made = stored.filter((each) => each.manifestId === manifest.id && !isErased(each));
+    const made = stored.filter(hasBlind).filter((each) => each.manifestId === manifest.id);
     const header = manifest.body.header.paths[correct.path];
     if (manifest.id === correct.backup.manifest.id) others.push(...made.filter(({ status }) => status === 'wrong'));
     else if (made.length > 0 && header !== undefined) {

@@ -10,15 +10,14 @@ import {
   type JoinedFederation,
   type StoredBackup,
 } from '../../core/index.js';
-import { buildKeyRecord } from '../../owner/bundle-plan-key.js';
 import { recoveredNames } from '../../owner/life-events/stored-identity.js';
-import { isPlanKeyFor, isUnconfirmed } from '../claim/erased-secrets.js';
+import { isUnconfirmed } from '../claim/erased-secrets.js';
 
 interface AcceptedTakeOver {
   readonly key: SigningKeyText;
   readonly seed: SecretBytes;
-  /** Missing if an earlier release began the take-over. */
-  readonly planKey: SecretBytes | undefined;
+  /** Missing if the unconfirmed take-over was stored without it. */
+  readonly bundlePlanKey: SecretBytes | undefined;
   readonly version: Pick<StoredBackup, 'manifest' | 'epochPart' | 'policy' | 'committedAt' | 'contents'> & {
     readonly label?: string;
   };
@@ -34,14 +33,12 @@ const claimOf = ({ claims }: DeviceState, backupId: string) =>
  */
 export async function storeTakeOver(
   context: ClientContext,
-  { federationId, membership }: JoinedFederation,
-  { key, seed, planKey, version }: AcceptedTakeOver,
+  { federationId }: JoinedFederation,
+  { key, seed, bundlePlanKey, version }: AcceptedTakeOver,
   erase: (state: DeviceState) => DeviceState,
 ): Promise<void> {
   const { backupId, backupVersion } = parseEnvelopeOf(version.manifest, 'manifest').body.header;
   const owner = { federationId, key, seed, createdAt: federationTime(context, { federationId }) };
-  const kept = { membership, policy: parseEnvelopeOf(version.policy, 'policy').body, seed, issuedAt: owner.createdAt };
-  const words = planKey === undefined ? [] : [await buildKeyRecord({ ...kept, bundlePlanKey: planKey }, context.rng)];
   const taken: StoredBackup = {
     federationId,
     backupId,
@@ -51,7 +48,7 @@ export async function storeTakeOver(
     label: version.contents?.secrets?.[0]?.label ?? '',
     ...version,
     receipts: [],
-    words,
+    bundlePlanKey,
   };
   await changeState(context, (state) =>
     // A repeated recovery must not put the released version back in place of a later one.
@@ -61,7 +58,9 @@ export async function storeTakeOver(
           ...state,
           claims: erase(state).claims.map((claim) => ({
             ...claim,
-            takeOvers: claim.takeOvers.filter((entry) => !isPlanKeyFor(entry, backupId)),
+            takeOvers: claim.takeOvers.map((each) =>
+              each.backupId === backupId ? { backupId, seed: each.seed, statement: each.statement } : each,
+            ),
           })),
           owners: state.owners.some((old) => old.key === key) ? state.owners : [...state.owners, owner],
           backups: withEntry(

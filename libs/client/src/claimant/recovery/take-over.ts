@@ -33,7 +33,7 @@ import { readPolicy, type OwnPolicy } from '../../owner/read-policy.js';
 import { reaffirmPolicy } from '../../owner/reaffirm-policy.js';
 import { resumeEnrolment } from '../../owner/resume-enrolment.js';
 import { changeClaim } from '../claim/claim-session.js';
-import { eraseBlinds, newOwnerSeedOf, planKeyEntry, takeOversOf } from '../claim/erased-secrets.js';
+import { eraseBlinds, newOwnerSeedOf, takeOversOf } from '../claim/erased-secrets.js';
 import type { AgreedBackup } from '../claim/query-claim.js';
 import { isOlder } from '../claim/select-backup.js';
 import type { CorrectGuess } from './evaluate-guess.js';
@@ -140,7 +140,7 @@ async function blindEraser(
   { memorable, listed }: TakeOverInput,
 ): Promise<(state: DeviceState) => DeviceState> {
   const others = memorable === null ? new Set() : await findOtherGuesses(context, guess, memorable, listed);
-  return (state) => eraseBlinds(state, ({ alpha }) => (others.has(alpha) ? null : 'erased'));
+  return (state) => eraseBlinds(state, ({ alpha }) => (others.has(alpha) ? 'kept' : 'erased'));
 }
 
 /** Whether the backup's current version was made by its current owner key. */
@@ -167,7 +167,7 @@ async function renew(
   const request: RotateRequest = {
     federationId,
     backupId,
-    identity: parseLookupId(claim.stored.lookupId.reveal()),
+    identity: parseLookupId(claim.lookupId.reveal()),
     memorable,
     secrets,
     inheritance: hasHeirs && inheritance !== undefined ? { phrase, policy: inheritance } : null,
@@ -207,7 +207,7 @@ async function installOwnerKey(
       [],
     );
   }
-  const contents = await contentsOf(backupId, claim.stored.lookupId.reveal(), wanted.secrets, correct.keys.claimKey);
+  const contents = await contentsOf(backupId, claim.lookupId.reveal(), wanted.secrets, correct.keys.claimKey);
   const { seed, statement } = await prepare(context, correct, backupId, { planKey, contents });
   const { outcomes } = await withProgress(context, 'install-owner-key', () =>
     submitStatements(context, federation, [...releases, statement], {
@@ -220,7 +220,7 @@ async function installOwnerKey(
   await storeTakeOver(
     context,
     federation,
-    { key, seed, planKey, version: { ...version, label: wanted.label } },
+    { key, seed, bundlePlanKey: planKey, version: { ...version, label: wanted.label } },
     await blindEraser(context, correct, wanted),
   );
   return { backupId, ownerKey: key, guardians: summarizeOutcomes(outcomes) };
@@ -250,13 +250,9 @@ async function prepare(
     signers,
     federationTime(context, claim.federation),
   ).text;
-  const entry = { backupId, seed: key.seed(), statement };
-  // The owner key comes last, because that is the one which an earlier release uses after dropping the claim.
-  const entries = [{ ...planKeyEntry(entry, planKey), contents }, entry];
+  const entry = { backupId, seed: key.seed(), statement, bundlePlanKey: planKey, contents };
   const stored = await changeClaim(context, claim.claimId, (old) =>
-    old.takeOvers.some((each) => each.backupId === backupId)
-      ? old
-      : { ...old, takeOvers: [...old.takeOvers, ...entries] },
+    old.takeOvers.some((each) => each.backupId === backupId) ? old : { ...old, takeOvers: [...old.takeOvers, entry] },
   );
   return stored.takeOvers.find((each) => each.backupId === backupId) ?? entry;
 }

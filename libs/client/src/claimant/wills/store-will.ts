@@ -36,8 +36,8 @@ export async function prepareOwnerKey(
     wills: old.wills ?? { seed: newOwnerSeedOf(old) ?? fresh, stored: [] },
   }));
   const key = signingKeyPairFromSeed((wills?.seed ?? fresh).reveal());
-  // Dated first until it holds a will: new backups use the newest key, and this one has no quota yet.
-  const owner = { federationId: federation.federationId, key: textOf(key), seed: key.seed(), createdAt: 0 };
+  // Undated until it holds a will: new backups use the newest key, and this one has no quota yet.
+  const owner = { federationId: federation.federationId, key: textOf(key), seed: key.seed(), createdAt: null };
   await changeState(context, (state) =>
     state.owners.some((old) => old.key === owner.key) ? state : { ...state, owners: [...state.owners, owner] },
   );
@@ -77,7 +77,7 @@ export async function storeWill(
     ...{ federationId, backupId, backupVersion, ownerKey, manifest, epochPart, policy, committedAt },
     label: '',
     identity: claim.stored.sent?.identity,
-    contents: { identity: identityCheckOf(backupId, claim.stored.lookupId.reveal()) },
+    contents: { identity: identityCheckOf(backupId, claim.lookupId.reveal()) },
     receipts: [],
     ...(formerContentKey !== null && { formerContentKey }),
   };
@@ -90,7 +90,7 @@ export async function storeWill(
     return {
       ...state,
       claims: withEntry(state.claims, { ...stored, wills }, (old) => old === stored),
-      owners: state.owners.map((old) => (old.key === ownerKey && old.createdAt === 0 ? { ...old, createdAt } : old)),
+      owners: state.owners.map((old) => (old.key === ownerKey && old.createdAt === null ? { ...old, createdAt } : old)),
       backups: withEntry(
         state.backups,
         { ...will, ...recoveredNames(state, stored, createdAt) },

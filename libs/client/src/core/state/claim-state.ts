@@ -26,9 +26,12 @@ const attemptState = z.strictObject({
   path: pathField,
   attempt: attemptField,
   alpha: pointField,
-  blind: secretField(32),
+  /** Null once erased: with α, it tests the memorable information offline. */
+  blind: secretField(32).nullable(),
   status: z.enum(['ticketing', 'wrong', 'right']),
-  /** Time of the last status change. Missing in guesses from older releases. */
+  /** Set once the user has saved the secrets that this guess opened. Its blind is then erased. */
+  isSaved: z.literal(true).optional(),
+  /** Time of the last status change. Missing in guesses that were stored undated. */
   at: timestampField.optional(),
 });
 export type StoredAttempt = z.output<typeof attemptState>;
@@ -38,7 +41,9 @@ const takeOverState = z.strictObject({
   backupId: backupIdField,
   seed: secretField(32),
   statement: envelopeTextField,
-  /** The opened version's labels and check values, kept with the plan key until the take-over is confirmed. */
+  /** The plan key in the opened bundle. It moves to the backup when the take-over is confirmed. */
+  bundlePlanKey: secretField(32).optional(),
+  /** The opened version's labels and check values. They move with the plan key. */
   contents: contentsState.optional(),
 });
 
@@ -71,25 +76,31 @@ const sentState = z.strictObject({
   otherNames: z.array(typedIdentity).max(2).optional(),
 });
 
+/** A claim's secrets. */
+const claimKeysState = z.strictObject({
+  /** Seeds of the session keys (Ed25519 and X25519). */
+  signingSeed: secretField(32),
+  sealingSeed: secretField(32),
+  /** Lookup id of the claimed identity, needed to renew after the recovery. */
+  lookupId: secretField(32),
+});
+
 /** A claim that this device has opened. */
 export const claimState = z.strictObject({
   federationId: federationIdField,
   claimId: statementIdField,
   claim: envelopeTextField,
   parcels: perGuardian({ sealed: sealedField }),
-  /** Seeds of the session keys (Ed25519 and X25519). */
-  signingSeed: secretField(32),
-  sealingSeed: secretField(32),
-  /** Lookup id of the claimed identity, needed to rotate after the recovery. */
-  lookupId: secretField(32),
+  /** Null once the recovery is finished and they are erased. */
+  keys: claimKeysState.nullable(),
   openedAt: timestampField,
   attempts: z.array(attemptState),
   takeOvers: z.array(takeOverState),
   /** The seed of the new owner key, stored before the first take-over of a will is sent, and the wills stored since. */
   wills: z.strictObject({ seed: secretField(32), stored: z.array(backupIdField) }).optional(),
-  documents: z.array(documentState).default([]),
-  evidenceLists: z.array(evidenceListState).default([]),
-  /** Missing in claims from older releases. */
+  documents: z.array(documentState),
+  evidenceLists: z.array(evidenceListState),
+  /** Missing in claims that were stored without a copy of their details. */
   sent: sentState.optional(),
   /** Stored before it is sent, so that retries send the same statement. */
   withdrawal: envelopeTextField.optional(),

@@ -9,8 +9,10 @@ const secretState = z.strictObject({
   kind: z.string(),
   /** Anyone who has the device can test this, so only a valid seed, private key or wallet has one. */
   check: checkField.optional(),
-  /** Testing this takes a right rehearsal. Missing if the version has no recovery path. A wallet's summarises its invites instead. */
+  /** Testing this takes a right rehearsal. Missing if the version has no recovery path. */
   keyedCheck: checkField.optional(),
+  /** For a wallet: its federations and guardians, whichever invites name them. */
+  inviteSummary: checkField.optional(),
 });
 export type StoredSecret = z.output<typeof secretState>;
 

@@ -11,12 +11,12 @@ import * as z from 'zod';
 import { InputError } from '../errors.js';
 import { claimState, joinState } from './claim-state.js';
 import { backupState, enrolmentState, ownerState } from './enrolment-state.js';
+import { migrateToVersion3 } from './migrate-to-version-3.js';
+import { parseStored } from './parse-stored.js';
 import { secretField } from './secret-field.js';
 
-/** Version of the stored format. Version 2 only adds optional members, so version 1 needs no conversion. */
-const STATE_VERSION = 2;
-/** `DeviceState.version`, which released programs compile against. It does not follow the stored format. */
-const IN_MEMORY = 1;
+/** Version of the stored format. A reader refuses a higher one, so it never overwrites what it does not understand. */
+const STATE_VERSION = 3;
 
 const federationState = z.strictObject({
   federationId: federationIdField,
@@ -49,35 +49,35 @@ const mailState = z.strictObject({
 
 /** Everything that a device stores. Secrets are `SecretBytes` in memory. */
 const deviceState = z.strictObject({
-  version: z.literal(IN_MEMORY),
   federations: z.array(federationState),
   owners: z.array(ownerState),
   backups: z.array(backupState),
   enrolments: z.array(enrolmentState),
   claims: z.array(claimState),
-  /** Missing until the device joins a claim. */
-  joins: z.array(joinState).optional(),
-  /** Missing until the device requests a mail code. */
-  mails: z.array(mailState).optional(),
+  joins: z.array(joinState),
+  mails: z.array(mailState),
 });
 export type DeviceState = z.output<typeof deviceState>;
 
 /** The state of a new device. */
 export const EMPTY_STATE: DeviceState = Object.freeze({
-  version: IN_MEMORY,
   federations: [],
   owners: [],
   backups: [],
   enrolments: [],
   claims: [],
+  joins: [],
+  mails: [],
 });
 
+const versionedState = z.looseObject({ version: z.int().min(1) });
+
 /**
- * Parses the output of `encodeDeviceState`.
+ * Parses a stored state of any version. An older one is migrated in memory, and stays as it is in the store until the next change.
  *
- * @throws InputError STATE_MALFORMED, STATE_EARLY_FORMAT; STATE_UNSUPPORTED if a later release wrote it
+ * @throws InputError STATE_MALFORMED, STATE_EARLY_FORMAT; STATE_UNSUPPORTED if its version is too high
  */
-export function parseDeviceState(text: string): DeviceState {
+export async function parseDeviceState(text: string): Promise<DeviceState> {
   let raw: unknown;
   try {
     raw = JSON.parse(text);
@@ -85,35 +85,18 @@ export function parseDeviceState(text: string): DeviceState {
     // No cause: a SyntaxError quotes the text, which contains keys.
     throw new InputError('STATE_MALFORMED', 'device state is not json');
   }
-  const version = z.looseObject({ version: z.int() }).safeParse(raw);
-  if (version.success && version.data.version > STATE_VERSION) {
+  const { version, ...members } = parseStored(versionedState, raw);
+  if (version > STATE_VERSION) {
     throw new InputError('STATE_UNSUPPORTED', `device state must be of version ${String(STATE_VERSION)} at most`);
   }
   if (isEarlyDeviceState(raw)) {
     const todo = `ask the guardians for exports and open the backups by emergency recovery (${EARLY_FORMAT_GUIDE})`;
     throw new InputError('STATE_EARLY_FORMAT', `device state is in the early format: ${todo}`);
   }
-  const parsed = deviceState.safeParse(
-    version.data?.version === STATE_VERSION ? { ...version.data, version: IN_MEMORY } : raw,
-  );
-  if (!parsed.success) {
-    const where = parsed.error.issues[0]?.path.map(String).join('.') ?? '';
-    throw new InputError('STATE_MALFORMED', `device state is malformed at "${where}"`);
-  }
-  return parsed.data;
+  return parseStored(deviceState, version === STATE_VERSION ? members : await migrateToVersion3(members));
 }
 
 /** Serialises a state. The text contains private keys and belongs only in a `DeviceStore`. */
 export function encodeDeviceState(state: DeviceState): string {
-  return JSON.stringify({ ...deviceState.encode(state), version: lowestVersionOf(state) });
-}
-
-/** A state stays readable by earlier releases, as after a guardian's rollback, until it has a member that they reject. */
-function lowestVersionOf({ backups, enrolments, claims }: DeviceState): number {
-  const added = [
-    ...backups.flatMap((each) => [each.contents, each.identity, each.newIdentity, each.formerContentKey]),
-    ...enrolments.flatMap((each) => [each.contents, each.identity, each.isWaiting]),
-    ...claims.flatMap(({ wills, takeOvers }) => [wills, ...takeOvers.map(({ contents }) => contents)]),
-  ];
-  return added.some((member) => member !== undefined) ? STATE_VERSION : 1;
+  return JSON.stringify({ version: STATE_VERSION, ...deviceState.encode(state) });
 }

@@ -21,7 +21,8 @@ export const ownerState = z.strictObject({
   federationId: federationIdField,
   key: signingKeyField,
   seed: secretField(32),
-  createdAt: timestampField,
+  /** New backups use the newest key. Null for a recovery's key that is not known to hold an item, which ranks as the oldest. */
+  createdAt: timestampField.nullable(),
 });
 export type StoredOwner = z.output<typeof ownerState>;
 
@@ -53,8 +54,8 @@ const signedVersion = {
   epochPart: envelopeTextField,
   policy: envelopeTextField,
   /**
-   * Labels and check values of the version's contents (docs/adr/versions.md). Missing if an earlier release or another
-   * device made it.
+   * Labels and check values of the version's contents (docs/adr/versions.md). Missing if another device made it, or
+   * if it was stored without them.
    */
   contents: contentsState.optional(),
   /** Missing if the backup has none. */
@@ -75,8 +76,12 @@ export const backupState = z.strictObject({
   heirsSince: timestampField.optional(),
   /** For a will that was taken over unopened: the key that decrypts the former owner key's plan. */
   formerContentKey: secretField(32).optional(),
-  /** The owner's recent statements, oldest first, so that a retry sends the same text. Also the bundle's plan key and staged policies. */
-  words: z.array(envelopeTextField).optional(),
+  /** Between a recovery and the renewal: the plan key in the version's bundle, which is still the former owner key's. */
+  bundlePlanKey: secretField(32).optional(),
+  /** The owner's recent vetoes, check-ins and deletions, oldest first, so that a retry sends the same text. */
+  recentStatements: z.array(envelopeTextField).optional(),
+  /** The policies of renewals that were never committed, until a higher one stands. */
+  stagedPolicies: z.array(z.strictObject({ number: z.int().min(1), issuedAt: timestampField })).optional(),
 });
 export type StoredBackup = z.output<typeof backupState>;
 
@@ -85,7 +90,7 @@ export const enrolmentState = z.strictObject({
   ...signedVersion,
   parcels: perGuardian({ parcel: sealedField }),
   /** The plan's key, sealed to each guardian. */
-  policyParcels: perGuardian({ sealed: sealedField }).default([]),
+  policyParcels: perGuardian({ sealed: sealedField }),
   payload: base64urlUpTo(LIMITS.payloadBytes),
   receipts: perGuardian({ receipt: envelopeTextField }),
   /** The signed commit; null until there are enough receipts. */

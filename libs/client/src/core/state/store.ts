@@ -19,7 +19,7 @@ export interface DeviceStore {
 const queueUpdate = createStoreQueue();
 
 /**
- * Reads the device state. Makes no request.
+ * Reads the device state. Makes no request, and never writes.
  *
  * @example
  * ```ts

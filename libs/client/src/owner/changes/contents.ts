@@ -32,17 +32,15 @@ function keyedCheckOf(claimKey: SigningKey, { bytes }: BackupSecret): string {
   return encodeBase64url(check);
 }
 
-/** Null unless the secret is a valid wallet. */
-const walletChecksOf = (backupId: BackupId, { kind, bytes }: BackupSecret) =>
-  kind === FEDIMINT_WALLET_KIND ? findWalletChecks(backupId, bytes.reveal()) : null;
-
-/** Null for a secret that may be guessable. */
-async function findCheck(backupId: BackupId, secret: BackupSecret): Promise<string | null> {
-  const { kind, bytes } = secret;
-  if (kind === FEDIMINT_WALLET_KIND) return walletChecksOf(backupId, secret)?.check ?? null;
+/** The values that need no claim key; null for a secret that may be guessable. */
+async function findPlainChecks(
+  backupId: BackupId,
+  { kind, bytes }: BackupSecret,
+): Promise<Pick<StoredSecret, 'check' | 'inviteSummary'> | null> {
+  if (kind === FEDIMINT_WALLET_KIND) return findWalletChecks(backupId, bytes.reveal());
   const mayBeSeed = kind !== 'bip39-passphrase' && bytes.length <= MAX_SEED_BYTES;
   const canonical = mayBeSeed ? await canonicalSecret(new TextDecoder().decode(bytes.reveal())) : null;
-  return canonical === null ? null : plainCheckOf(backupId, canonical);
+  return canonical === null ? null : { check: plainCheckOf(backupId, canonical) };
 }
 
 /** @param claimKey - of the recovery path, which follows from its OPRF output; null if there is none or it is unknown */
@@ -54,11 +52,10 @@ export function describeSecrets(
   return Promise.all(
     secrets.map(async (secret) => {
       const { label, kind } = secret;
-      const check = await findCheck(backupId, secret);
       return {
         label,
         kind,
-        ...(check !== null && { check }),
+        ...(await findPlainChecks(backupId, secret)),
         ...(claimKey !== null && { keyedCheck: keyedCheckOf(claimKey, secret) }),
       };
     }),
@@ -71,11 +68,5 @@ export async function contentsOf(
   secrets: readonly BackupSecret[],
   claimKey: SigningKey | null,
 ): Promise<StoredContents> {
-  const described = await describeSecrets(backupId, secrets, claimKey);
-  // Only a stored wallet gets a summary. A compared one needs its keyed value, which is all that some earlier releases stored.
-  const wallets = secrets.map((secret) => walletChecksOf(backupId, secret));
-  return {
-    identity: identityCheckOf(backupId, lookupId),
-    secrets: described.map((each, at) => ({ ...each, ...wallets[at] })),
-  };
+  return { identity: identityCheckOf(backupId, lookupId), secrets: await describeSecrets(backupId, secrets, claimKey) };
 }

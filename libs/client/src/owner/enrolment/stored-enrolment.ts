@@ -136,10 +136,13 @@ export async function saveBackup(context: ClientContext, entry: StoredEnrolment,
 }
 
 /** Guardians accept one check-in a minute, so the last one, such as the rehearsal's, must remain to be resent. */
-function carriedOver({ backups }: DeviceState, entry: StoredEnrolment): Pick<StoredBackup, 'newIdentity' | 'words'> {
+function carriedOver(
+  { backups }: DeviceState,
+  entry: StoredEnrolment,
+): Pick<StoredBackup, 'newIdentity' | 'recentStatements'> {
   const replaced = backups.find((old) => isSameBackup(old, entry));
-  const checkIn = replaced?.words?.findLast((text) => parseEnvelope(text).body.type === 'check-in');
-  return { newIdentity: replaced?.newIdentity, ...(checkIn !== undefined && { words: [checkIn] }) };
+  const checkIn = replaced?.recentStatements?.findLast((text) => parseEnvelope(text).body.type === 'check-in');
+  return { newIdentity: replaced?.newIdentity, ...(checkIn !== undefined && { recentStatements: [checkIn] }) };
 }
 
 async function replace(context: ClientContext, entry: StoredEnrolment): Promise<void> {

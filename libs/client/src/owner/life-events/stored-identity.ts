@@ -32,7 +32,7 @@ export function storedIdentityOf(
   identity: IdentityInput | LookupId,
 ): StoredBackup['identity'] {
   if (identity instanceof Uint8Array)
-    return claims.find(({ lookupId }) => equalBytes(lookupId.reveal(), identity))?.sent?.identity;
+    return claims.find(({ keys }) => keys !== null && equalBytes(keys.lookupId.reveal(), identity))?.sent?.identity;
   const { surname, givenNames, dateOfBirth, cyrillicLanguage } = plainIdentity(identity);
   return typedIdentity.safeParse({ surname, givenNames, dateOfBirth: dateOfBirth.trim(), cyrillicLanguage }).data;
 }

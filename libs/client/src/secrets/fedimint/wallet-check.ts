@@ -14,16 +14,18 @@ const sumOf = (backupId: string, wallet: FedimintWallet, invites: readonly strin
   invites.map((each) => tagOf(backupId, wallet, each)).reduce(xor, new Uint8Array(TAG_BYTES));
 
 /**
- * `check` is the wallet's tag, then the XOR of the tags of its invites' texts. That already identifies the secret, so `keyedCheck`
- * is free to hold the summary of the invites.
+ * `check` is the wallet's tag, then the XOR of the tags of its invites' texts.
  *
  * @returns null unless the bytes are a valid wallet
  */
-export function findWalletChecks(backupId: string, bytes: Uint8Array): Record<'check' | 'keyedCheck', string> | null {
+export function findWalletChecks(
+  backupId: string,
+  bytes: Uint8Array,
+): Record<'check' | 'inviteSummary', string> | null {
   const wallet = findFedimintWallet(bytes);
   if (wallet === null) return null;
   const check = encodeBase64url(concatBytes(tagOf(backupId, wallet, null), sumOf(backupId, wallet, wallet.invites)));
-  return { check, keyedCheck: summariseInvites(backupId, wallet) };
+  return { check, inviteSummary: summariseInvites(backupId, wallet) };
 }
 
 /** Whether the check value is of this mnemonic, app and wallet number. */
@@ -53,13 +55,13 @@ export function findStoredInvites(check: string, backupId: string, wallet: Fedim
 
 /** Compares a wallet with its backup by what their invites say, not by their text. */
 export function compareInvites(
-  { check, keyedCheck }: Pick<StoredSecret, 'check' | 'keyedCheck'>,
+  { check, inviteSummary }: Pick<StoredSecret, 'check' | 'inviteSummary'>,
   backupId: string,
   wallet: FedimintWallet,
 ): InviteDifference {
   const stored = check === undefined ? null : findStoredInvites(check, backupId, wallet);
   if (stored === null) {
-    const summarised = keyedCheck === undefined ? null : compareSummary(keyedCheck, backupId, wallet);
+    const summarised = inviteSummary === undefined ? null : compareSummary(inviteSummary, backupId, wallet);
     return summarised ?? { added: null, loses: 'federation' };
   }
   const known = new Set(stored.flatMap(allFactsOf));
