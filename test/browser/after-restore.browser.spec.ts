@@ -1,7 +1,7 @@
 // @tier full
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { rm } from 'node:fs/promises';
-import { rotate } from '@wardkeep/client/internal';
+import { commitRenewal } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import type { Browser, Page } from 'playwright-core';
 import { enrolPerson } from '../e2e/support/claims/index.js';
@@ -29,7 +29,7 @@ beforeAll(async () => {
   const { device, backupId, identity, memorable } = await enrolPerson(federation);
   for (const index of [1, 2]) await save(index);
   const secrets = [{ label: 'note', kind: 'text', bytes: SecretBytes.from(utf8('renewed')) }];
-  await rotate(device, { backupId, identity, memorable, secrets });
+  await commitRenewal(device, { backupId, identity, memorable, secrets });
   await save(3);
   await federation.stopAll(ALL);
   for (const index of ALL) {

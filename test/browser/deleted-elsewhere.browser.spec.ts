@@ -1,7 +1,7 @@
 // @tier full
 /** The portal undoes another device's deletion only when the owner asks (docs/adr/devices.md). */
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
-import { deleteBackup, enrol, fetchPolicy, memoryStore, rotate } from '@wardkeep/client/internal';
+import { commitRenewal, deleteBackup, enrol, fetchPolicy, memoryStore } from '@wardkeep/client/internal';
 import { drop } from '@wardkeep/testing';
 import type { Browser } from 'playwright-core';
 import { newIdentity, SharedTime } from '../e2e/support/claims/index.js';
@@ -32,7 +32,7 @@ it('leaves a deleted backup out of her plans, and finishes its renewal only afte
   };
   const { backupId } = await enrol(device, request);
   const copy = { ...device, store: memoryStore(await device.store.load()) };
-  await fails(rotate(faulty(device, drop(STAGE)), { ...request, backupId }), 'TOO_FEW_GUARDIANS');
+  await fails(commitRenewal(faulty(device, drop(STAGE)), { ...request, backupId }), 'TOO_FEW_GUARDIANS');
   await deleteBackup(copy, backupId);
 
   const page = await importDeviceState(await Person.with(browser), federation.at(1).url, device);

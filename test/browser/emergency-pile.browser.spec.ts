@@ -5,7 +5,7 @@ import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
-import { deleteBackup, rotate } from '@wardkeep/client/internal';
+import { commitRenewal, deleteBackup } from '@wardkeep/client/internal';
 import { ageRecipientOf, encryptAgeTo, SecretBytes, systemRng, utf8 } from '@wardkeep/crypto/internal';
 import { createRescueSheet, encodeRescueSheet, openShareFile, rootKeyFingerprint } from '@wardkeep/protocol/internal';
 import { ROOT } from '#scripts/processes.mjs';
@@ -44,7 +44,7 @@ beforeAll(async () => {
   const { device, backupId, identity, memorable } = owner;
   for (const index of [1, 2]) await saveCopy(index, 'enrolled');
   const secrets = [{ label: 'note', kind: 'note', bytes: SecretBytes.from(utf8('renewed')) }];
-  await rotate(device, { backupId, identity, memorable, secrets });
+  await commitRenewal(device, { backupId, identity, memorable, secrets });
   await saveCopy(1, 'renewed');
   await deleteBackup(device, backupId);
   await saveCopy(1, 'deleted');

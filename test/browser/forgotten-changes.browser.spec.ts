@@ -1,7 +1,7 @@
 // @tier full
 /** Owners whose last act came after the guardians' files follow the portal's advice. */
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
-import { changePolicy, deleteBackup, fetchPolicy, rotate } from '@wardkeep/client/internal';
+import { changePolicy, commitRenewal, deleteBackup, fetchPolicy } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { EMPTY_PLAN } from '@wardkeep/protocol/internal';
 import type { Browser, Page } from 'playwright-core';
@@ -72,7 +72,7 @@ beforeAll(async () => {
     const recovery = { ...paths.recovery, delaySeconds };
     await changePolicy(conditions.device, { backupId: conditions.backupId, paths: { recovery }, plan: EMPTY_PLAN });
     const secrets = [{ label: 'wallet', kind: 'bip39', bytes: SecretBytes.from(utf8(SEED)) }];
-    await rotate(renewal.device, { backupId: renewal.backupId, identity: renewal.identity, memorable, secrets });
+    await commitRenewal(renewal.device, { backupId: renewal.backupId, identity: renewal.identity, memorable, secrets });
     await deleteBackup(deletion.device, deletion.backupId);
     owners.enrolment = await enrol();
   });

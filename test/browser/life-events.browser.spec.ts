@@ -1,10 +1,10 @@
 // @tier full
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import {
+  commitRenewal,
   enrol,
   previewBeneficiaryChange,
   recover,
-  rotate,
   takeOverWills,
   fetchPolicy,
   nameExecutors,
@@ -159,7 +159,7 @@ it('asks to renew a will that a recovery brought back after her marriage, before
   await untilApproved(federation, await claimAs(federation, identity, { device, approvedBy: [1, 2] }), [1, 2, 3], 2);
   const { secrets } = await recover(device, { memorable: MEMORABLE });
   const { backupId } = (await readState(device)).backups[0]!;
-  await rotate(device, {
+  await commitRenewal(device, {
     backupId,
     secrets,
     identity: { ...identity, surname: 'Berg' },

@@ -1,7 +1,7 @@
 // @tier full
 /** An override on a claim that has opened one of two backups, and the recovery of the one that a thief replaced. */
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
-import { finishRecovery, recover, rotate, veto } from '@wardkeep/client/internal';
+import { commitRenewal, finishRecovery, recover, veto } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import type { Browser, Page } from 'playwright-core';
 import {
@@ -57,7 +57,7 @@ beforeAll(async () => {
   const secrets = [{ label: 'wallet', kind: 'bip39', bytes: SecretBytes.from(utf8('legal winner')) }];
   stolenAt = time.clock.now() + 30_000;
   await time.pass(60_000);
-  await rotate(device, { backupId, identity, memorable, secrets, contact: 'thief@example.org' });
+  await commitRenewal(device, { backupId, identity, memorable, secrets, contact: 'thief@example.org' });
   claim = await claimAs(federation, identity, { device: await time.device(), approvedBy: [1, 2] });
   await untilApproved(federation, claim, [1, 2, 3], 2);
   await finishRecovery(

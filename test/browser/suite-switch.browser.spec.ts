@@ -1,7 +1,7 @@
 // @tier full
 /** A suite 1 federation switches in the admin app, and an owner renews and recovers. */
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
-import { rotate } from '@wardkeep/client/internal';
+import { commitRenewal } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import type { Browser, Page } from 'playwright-core';
 import { claimAs, enrolPerson, newIdentity, untilApproved } from '../e2e/support/claims/index.js';
@@ -132,7 +132,10 @@ it('recovers the items of both suites', async () => {
 it('tells a second device that its version was replaced', async () => {
   const { device, ...person } = await enrolPerson(federation);
   const page = await importDeviceState(await Person.with(browser), federation.at(1).url, device);
-  await rotate(device, { ...person, secrets: [{ label: 'note', kind: 'note', bytes: SecretBytes.from(utf8(note)) }] });
+  await commitRenewal(device, {
+    ...person,
+    secrets: [{ label: 'note', kind: 'note', bytes: SecretBytes.from(utf8(note)) }],
+  });
   await page.reload();
   await expectText(page, 'Another device changed a backup');
   await goToPath(page, '/backups');

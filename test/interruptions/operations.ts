@@ -27,7 +27,9 @@ const enrolment = (before: Wish | null, after: Wish): Operation => ({
     const request = await owner.requestFor(device, after);
     const { backupId } = owner;
     const run = () =>
-      backupId === undefined ? client.enrol(device, { ...request }) : client.rotate(device, { ...request, backupId });
+      backupId === undefined
+        ? client.enrol(device, { ...request })
+        : client.commitRenewal(device, { ...request, backupId });
     return { device, run };
   },
 });

@@ -2,7 +2,7 @@
 import { createReadStream } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { recoverFromShares } from '@wardkeep/client/emergency';
-import { enrol, nameExecutors, rotate } from '@wardkeep/client/internal';
+import { commitRenewal, enrol, nameExecutors } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { DEFAULT_INHERITANCE, EMPTY_PLAN, PUBLIC_API } from '@wardkeep/protocol/internal';
 import { drop, withFaults } from '@wardkeep/testing';
@@ -94,7 +94,7 @@ describeWith(['python3'], 'share files of a federation with backups of both suit
       drop(({ path }) => path === PUBLIC_API.commit.path),
     );
     const secrets = [{ label: 'note', kind: 'note', bytes: SecretBytes.from(utf8('abandoned')) }];
-    await expect(rotate({ ...device, transport }, { backupId, identity, memorable, secrets })).rejects.toThrow(
+    await expect(commitRenewal({ ...device, transport }, { backupId, identity, memorable, secrets })).rejects.toThrow(
       'commit needs',
     );
     await saveFiles('unfinished');

@@ -12,7 +12,7 @@ const PRELUDE = `
 import { createReadStream } from 'node:fs';
 import { ${Object.keys(client).join(', ')} } from '@wardkeep/client';
 import type { ClientContext, FedimintMeta, Recovered, SecretToEnrol } from '@wardkeep/client';
-import { connectClient, startClient } from '@wardkeep/client/browser';
+import { startClient } from '@wardkeep/client/browser';
 import { recoverFromShares } from '@wardkeep/client/emergency';
 import { fileStore } from '@wardkeep/client/node';
 import { SecretBytes, utf8 } from '@wardkeep/crypto';
@@ -26,7 +26,6 @@ declare const claimId: string, typed: string;
 declare function warn(message: string): void;
 declare const paths: string[], photo: Uint8Array, file: { name: string; bytes: Uint8Array }, signal: AbortSignal;
 declare const registration: ServiceWorkerRegistration, applicationServerKey: string;
-declare const keychain: { set(key: string, value: string): Promise<void> };
 declare function save(label: string, bytes: SecretBytes): Promise<void>;
 declare function saveToWallet(secrets: Recovered['secrets']): Promise<void>;
 declare function ownerDisowns(claimId: string): Promise<boolean>;

@@ -99,7 +99,7 @@ export * from './owner/numbered-label.js';
 export * from './owner/read-policy.js';
 export * from './owner/rehearse.js';
 export * from './owner/resume-enrolment.js';
-export * from './owner/rotate.js';
+export * from './owner/changes/commit-renewal.js';
 export * from './owner/secret-label.js';
 export * from './owner/send-mail-code.js';
 export * from './owner/subscribe-to-push.js';

@@ -1,10 +1,10 @@
 /** Somebody has left a backup to named people, who claim it from devices of their own. */
 import {
   addEvidence,
+  commitRenewal,
   enrol,
   joinClaim,
   nameExecutors,
-  rotate,
   sendEvidence,
   type ClientContext,
 } from '@wardkeep/client/internal';
@@ -50,7 +50,7 @@ export async function enrolEstate(
     },
   });
   const { backupId } = await enrol(device, estate(formerName ?? DEAD));
-  if (formerName !== undefined) await rotate(device, { ...estate(DEAD), backupId });
+  if (formerName !== undefined) await commitRenewal(device, { ...estate(DEAD), backupId });
   return { device, backupId };
 }
 

@@ -3,10 +3,10 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import {
   checkUp,
+  commitRenewal,
   previewRenewal,
   readState,
   recover,
-  rotate,
   renew,
   type ChangePreview,
   type ClientContext,
@@ -43,7 +43,7 @@ function watching(device: ClientContext, path: string, onResponse: (body: string
 async function ownerOfPin() {
   const { device, backupId, identity, memorable } = await enrolPerson(federation);
   const same = { backupId, identity, memorable, secrets: pin('1234') };
-  await rotate(device, same);
+  await commitRenewal(device, same);
   const rehearsals = new Set<string>();
   return {
     same,

@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import {
   checkUp,
   claimStatus,
+  commitRenewal,
   deleteBackup,
   enrol,
   exportPlainState,
@@ -12,7 +13,6 @@ import {
   memoryStore,
   readState,
   recover,
-  rotate,
   type ClientContext,
   type EnrolmentResult,
   type ProgressEvent,
@@ -92,7 +92,7 @@ describe('when an owner keeps backups with five guardians', () => {
 
   it('rotates to a new version with new secrets and memorable information', async () => {
     const next = { identity, memorable: 'the red barn at Zug', secrets: [secretOf('seed of version 2')] };
-    const rotated = await rotate(device, { ...next, backupId: first.backupId });
+    const rotated = await commitRenewal(device, { ...next, backupId: first.backupId });
     expect(rotated).toMatchObject({ backupId: first.backupId, backupVersion: 2, holders: ALL });
     const { backups } = await checkUp(device);
     expect(backups.find(({ backupId }) => backupId === first.backupId)).toMatchObject({ backupVersion: 2, healthy: 5 });
@@ -117,7 +117,7 @@ describe('when an owner keeps backups with five guardians', () => {
       'InputError STATE_NOT_EMPTY',
     );
     const secrets = [secretOf('seed of version 3')];
-    const rotated = await rotate(tablet, { identity, memorable, secrets, backupId: first.backupId });
+    const rotated = await commitRenewal(tablet, { identity, memorable, secrets, backupId: first.backupId });
     expect(rotated).toMatchObject({ backupVersion: 3, holders: ALL });
     expect((await checkUp(tablet)).backups).toMatchObject([{ healthy: 5 }, { healthy: 5 }]);
     device = tablet;

@@ -3,12 +3,12 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import {
   checkUp,
   claimStatus,
+  commitRenewal,
   enrol,
   joinAndEnrol,
   readState,
   recover,
   resumeEnrolment,
-  rotate,
   type ClientContext,
   type EnrolmentResult,
 } from '@wardkeep/client/internal';
@@ -131,14 +131,14 @@ describe('when a device crashes at each step of an enrolment', () => {
       await untilReady(older.backupId);
       const request = { backupId: older.backupId, identity, memorable, secrets: [secretOf(fresh)] };
       const device = await CrashingDevice.start(folder, death);
-      const newer = await runUntilCrash(device, (context) => rotate(context, request));
+      const newer = await runUntilCrash(device, (context) => commitRenewal(context, request));
       if (newer !== null) return null;
       expect([old, fresh]).toContain(await recovered(older.backupId));
       const again = await CrashingDevice.start(folder);
       const context = contextOf(again);
       const { enrolments, backups } = await readState(context);
       if (enrolments.length > 0) await resumeEnrolment(context);
-      else if (backups[0]?.backupVersion === 1) await rotate(context, request);
+      else if (backups[0]?.backupVersion === 1) await commitRenewal(context, request);
       const { backups: health } = await checkUp(context);
       expect([death, health]).toMatchObject([death, [{ backupVersion: 2, healthy: 3 }]]);
       await again.cleanUp();

@@ -2,11 +2,11 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import {
   checkUp,
+  commitRenewal,
   enrol,
   join,
   recover,
   resumeEnrolment,
-  rotate,
   type ClientContext,
   checkInvite,
 } from '@wardkeep/client/internal';
@@ -129,7 +129,7 @@ describe('when a federation enrols only by invite', () => {
     expect(await failureOf(resumeEnrolment(late))).toBe('RefusedError INVITE_USED_UP');
     await enrolOn(first, newIdentity());
     const again = { backupId, identity: owner, memorable, secrets: secretsOf('seed of the owner') };
-    expect(await rotate(first, again)).toMatchObject({ backupVersion: 2, isUnderHeld: false });
+    expect(await commitRenewal(first, again)).toMatchObject({ backupVersion: 2, isUnderHeld: false });
     await recoversWith(code);
   });
 

@@ -6,13 +6,13 @@ import { recoverFromShares } from '@wardkeep/client/emergency';
 import {
   canEnrolWithoutSpare,
   checkUp,
+  commitRenewal,
   type ClientContext,
   finishEnrolments,
   protectWallet,
   readState,
   recover,
   resumeEnrolment,
-  rotate,
 } from '@wardkeep/client/internal';
 import { drop } from '@wardkeep/testing';
 import { useRealArgon2 } from '../../browser/harness/real-argon2.js';
@@ -104,7 +104,7 @@ describe('while the guardian is down', () => {
   it('lets a renewal wait, even with consent', async () => {
     const { device, backupId, identity } = await enrolPerson(federation, { withoutSpare: true });
     const secrets = [secretOf('note', 'note', 'another')];
-    await fails(rotate(device, { backupId, identity, memorable, secrets, withoutSpare: true }), TOO_FEW);
+    await fails(commitRenewal(device, { backupId, identity, memorable, secrets, withoutSpare: true }), TOO_FEW);
     expect(await healthOf(device)).toMatchObject({ backupVersion: 1, hasNoSpare: true });
     renewing = device;
   });

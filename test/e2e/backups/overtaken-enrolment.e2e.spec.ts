@@ -91,7 +91,10 @@ it('tells an older copy of her keys of the finished items that it lacks, until t
 it('keeps the removal of an heir when she finishes an earlier renewal whose responses were lost', async () => {
   const { device, backupId, heir, request } = await waitingOwner();
   expect((await client.checkUp(device)).backups[0]).not.toHaveProperty('hasOtherPolicy');
-  await fails(client.rotate(faulty(device, dropResponse(COMMIT)), { ...request(), backupId }), 'TOO_FEW_GUARDIANS');
+  await fails(
+    client.commitRenewal(faulty(device, dropResponse(COMMIT)), { ...request(), backupId }),
+    'TOO_FEW_GUARDIANS',
+  );
   const { change, consent } = await client.previewBeneficiaryChange(device, { backupId, remove: [heir] });
   await client.changePolicyChecked(device, { ...change, consent });
   await client.resumeEnrolment(device, backupId);

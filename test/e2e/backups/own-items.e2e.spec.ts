@@ -86,10 +86,10 @@ describe('an old key file', () => {
   it('adopts the newest version once, and can renew and delete it', async () => {
     const { phone, laptop, seed, will, request } = await newOwner();
     const renewal = async () => ({ ...(await request('Will')), memorable: null, backupId: will });
-    await client.rotate(phone, await renewal());
+    await client.commitRenewal(phone, await renewal());
     await Promise.all([client.adoptItems(laptop, [will]), client.adoptItems(laptop, [will, seed])]);
     expect((await client.readState(laptop)).backups).toMatchObject([{ label: 'Seed' }, { backupVersion: 2 }]);
-    expect(await client.rotate(laptop, await renewal())).toMatchObject({ backupVersion: 3 });
+    expect(await client.commitRenewal(laptop, await renewal())).toMatchObject({ backupVersion: 3 });
     await client.deleteBackup(laptop, will);
     expect(await listedOn(phone)).toEqual({ [seed]: 'held' });
   });
@@ -111,7 +111,7 @@ describe('an old key file', () => {
   it('is offered items under her former and her new name, without guessing their names', async () => {
     const { phone, laptop, seed, will, request, enrol } = await newOwner();
     const identity = newIdentity();
-    await client.rotate(phone, { ...(await request('Seed')), identity, backupId: seed });
+    await client.commitRenewal(phone, { ...(await request('Seed')), identity, backupId: seed });
     const later = await enrol('Later', { identity });
     await client.adoptItems(laptop, [will, later]);
     expect((await client.readState(laptop)).backups.at(-1)).toMatchObject({ backupId: later });
@@ -153,7 +153,8 @@ describe('an old key file', () => {
     const stranger = await time.device();
     const name = whose === 'her' ? identity : newIdentity();
     const { backupId } = await client.enrol(stranger, await request('Planted'));
-    if (whose === 'his') await client.rotate(stranger, { ...(await request('Planted')), backupId, identity: name });
+    if (whose === 'his')
+      await client.commitRenewal(stranger, { ...(await request('Planted')), backupId, identity: name });
     const claim = await approvedClaim(name);
     await untilReleasable(claim);
     // A take-over names only the public key. The client derives that from the seed which is stored with the claim.

@@ -210,7 +210,7 @@ describe('when she has two apps', () => {
     await fails(restored(next, { takesOver: true }), 'INPUT_INVALID');
     await restored(next, { backup: backupId, takesOver: true });
     await fails(client.previewRenewal(portal, { backupId, identity, ...note() }), 'OWNER_KEY_REPLACED');
-    await fails(client.rotate(portal, { backupId, identity, ...note() }), 'OWNER_KEY_REPLACED');
+    await fails(client.commitRenewal(portal, { backupId, identity, ...note() }), 'OWNER_KEY_REPLACED');
     expect((await readState(portal)).enrolments).toEqual([]);
   });
 

@@ -1,7 +1,7 @@
 // @tier full
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { claimStatus, enrol, openClaim, recover, rotate, WrongMemorableError } from '@wardkeep/client/internal';
+import { claimStatus, commitRenewal, enrol, openClaim, recover, WrongMemorableError } from '@wardkeep/client/internal';
 import { decodeBase64url, SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { lookupId, normalizeIdentity, parseMrzName, type IdentityInput } from '@wardkeep/protocol/internal';
 import '@wardkeep/testing';
@@ -187,7 +187,7 @@ describe("when others plant backups under a victim's name", () => {
     expect(await failureOf(plant())).toBe('RefusedError BACKUPS_TOO_MANY');
     const { memorable, backupId } = victim;
     const own = [{ label: 'wallet', kind: 'bip39', bytes: SecretBytes.from(utf8('the second seed')) }];
-    expect(await rotate(victim.device, { identity, memorable, backupId, secrets: own })).toMatchObject({
+    expect(await commitRenewal(victim.device, { identity, memorable, backupId, secrets: own })).toMatchObject({
       backupVersion: 2,
       isUnderHeld: false,
     });

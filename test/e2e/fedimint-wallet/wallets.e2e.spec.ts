@@ -4,6 +4,7 @@ import {
   changeState,
   checkIn,
   checkWallets,
+  commitRenewal,
   deleteBackup,
   enrol,
   fetchPolicy,
@@ -15,7 +16,6 @@ import {
   readState,
   recover,
   restoreWallet,
-  rotate,
   renew,
   testSecretPhrase,
   veto,
@@ -168,7 +168,13 @@ describe('protectWallet', () => {
     const [phrase, otherSecrets] = ['a red kite over Chur', [secretOf('PIN', 'note', '1234')]];
     const { device, identity, backupId } = await protect({ mail: 'ada@example.org', policy: { heirs: false } });
     const left = await prepareInheritance(device, { backupId, beneficiaries: [{ identity: newIdentity() }], phrase });
-    await rotate(device, { backupId, identity, memorable, secrets: [...secretsOf(ONE), ...otherSecrets], ...left });
+    await commitRenewal(device, {
+      backupId,
+      identity,
+      memorable,
+      secrets: [...secretsOf(ONE), ...otherSecrets],
+      ...left,
+    });
     const { paths, plan } = await fetchPolicy(device, backupId);
     const update = { wallet: TWO, memorable, phrase, otherSecrets };
     for (const wrong of [undefined, 'a red kite over Thun'])

@@ -1,6 +1,13 @@
 // Attacks on the owner's veto: a temporary rejection must not become permanent.
 import { expect, it } from '@jest/globals';
-import { fetchTransport, openClaim, recover, rotate, veto, type GuardianTransport } from '@wardkeep/client/internal';
+import {
+  commitRenewal,
+  fetchTransport,
+  openClaim,
+  recover,
+  veto,
+  type GuardianTransport,
+} from '@wardkeep/client/internal';
 import { encodeBase64url, SecretBytes, systemRng, utf8 } from '@wardkeep/crypto/internal';
 import { PUBLIC_API, type SigningKeyText } from '@wardkeep/protocol/internal';
 import {
@@ -99,7 +106,7 @@ export function vetoAttacks(siege: () => FederationUnderAttack): void {
     const { federation } = siege();
     const { device, identity, memorable, backupId, manifestId } = await enrolPerson(federation);
     const secrets = [{ label: 'wallet', kind: 'bip39', bytes: SecretBytes.from(utf8('the second seed')) }];
-    await rotate(device, { backupId, identity, memorable, secrets });
+    await commitRenewal(device, { backupId, identity, memorable, secrets });
     const claim = await claimAs(federation, identity, { approvedBy: HONEST });
     const raw = await RawClaimant.of(claim.device);
     await untilReleasableEverywhere(raw);

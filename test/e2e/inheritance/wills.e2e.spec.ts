@@ -61,7 +61,7 @@ it('completes a take-over whose responses were lost, erases the claim’s keys, 
   expect(await client.testSecretPhrase(device, { backupId, phrase })).toBe('unknown');
   await expect(client.deleteBackup(ada.device, backupId)).rejects.toBeInstanceOf(client.RefusedError);
 
-  await client.rotate(device, { ...willOf(ada), backupId, plan: undefined });
+  await client.commitRenewal(device, { ...willOf(ada), backupId, plan: undefined });
   expect((await client.readPolicy(device, backupId)).plan).toEqual(plan);
   expect(await client.testSecretPhrase(device, { backupId, phrase })).toBe('match');
   expect((await client.readState(device)).backups.filter((each) => 'formerContentKey' in each)).toEqual([]);
@@ -97,7 +97,12 @@ it('keeps the claim while a backup that the lost device renewed needs a second, 
   await client.enrol(ada.device, willOf(ada));
   const { device, claimId } = await approvedClaim(ada);
   await client.finishRecovery(device, await client.recover(device, { backup: ada.backupId, memorable }));
-  await client.rotate(ada.device, { backupId: other.backupId, identity, memorable, secrets: willOf(ada).secrets });
+  await client.commitRenewal(ada.device, {
+    backupId: other.backupId,
+    identity,
+    memorable,
+    secrets: willOf(ada).secrets,
+  });
   await untilWillIs(claimId, 'ready');
   expect((await client.checkUp(device)).backups).toHaveLength(2);
   expect((await client.claimStatus(device)).progress).toMatchObject({

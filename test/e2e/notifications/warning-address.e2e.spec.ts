@@ -1,7 +1,7 @@
 // @tier full
 /** One backup's warning address across renewals, a restore, recoveries and a reshare. */
 import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
-import { changeOwnerContact, checkUp, readPolicy, recover, rotate } from '@wardkeep/client/internal';
+import { changeOwnerContact, checkUp, commitRenewal, readPolicy, recover } from '@wardkeep/client/internal';
 import type { BackupId } from '@wardkeep/protocol/internal';
 import { writeFileSync } from 'node:fs';
 import { approveOn, claimAs, newIdentity, untilReleasable, type TestClaim } from '../support/claims/index.js';
@@ -105,7 +105,7 @@ it('keeps the address across a recovery on a new device and a later renewal', as
   await untilReleasable(recovery);
   const { secrets } = await recover(device, { memorable, afterwards: 'install' });
   expect(await mail()).toBe('first@example.org');
-  await rotate(device, { backupId, identity, memorable, secrets, inheritance: null });
+  await commitRenewal(device, { backupId, identity, memorable, secrets, inheritance: null });
   expect(await mail()).toBe('first@example.org');
 });
 

@@ -159,7 +159,7 @@ it.each([0, 8])(
     await time.pass(days * DAY);
     const request = { identity, memorable, secrets: secretsOf('new seed') };
     await expect(client.enrol(phone, request)).rejects.toMatchObject(REFUSED);
-    await expect(client.rotate(phone, { ...request, backupId })).rejects.toMatchObject(REFUSED);
+    await expect(client.commitRenewal(phone, { ...request, backupId })).rejects.toMatchObject(REFUSED);
     await expect(client.deleteBackup(phone, backupId)).rejects.toMatchObject(REFUSED);
     await expect(client.protectWallet(phone, { wallet, memorable })).rejects.toMatchObject(REFUSED);
     expect((await client.readState(phone)).enrolments).toEqual([]);
@@ -190,7 +190,7 @@ it('lets her recover, and later change her name again, although her date is befo
   await time.pass(DAY);
   const since = phone.clock.now();
   await time.pass(DAY);
-  await client.rotate(phone, { ...request, backupId, identity: present });
+  await client.commitRenewal(phone, { ...request, backupId, identity: present });
   let claim!: TestClaim;
   for (const identity of [former, present]) {
     claim = await claimAs(federation, identity, { device: await time.device(), approvedBy: [1, 2] });
@@ -210,7 +210,7 @@ it('lets her recover, and later change her name again, although her date is befo
     expect((await client.checkUp(device)).backups[0]).not.toHaveProperty('overriddenFrom');
   };
   await isFree();
-  await client.rotate(device, { ...request, backupId, identity: newIdentity() });
+  await client.commitRenewal(device, { ...request, backupId, identity: newIdentity() });
   await isFree();
 }, 120_000);
 

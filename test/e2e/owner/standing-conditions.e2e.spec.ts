@@ -4,6 +4,7 @@ import {
   changeOwnerContact,
   changePolicy,
   checkUp,
+  commitRenewal,
   dropEnrolment,
   enrol,
   fetchPolicy,
@@ -12,7 +13,6 @@ import {
   readState,
   recover,
   resumeEnrolment,
-  rotate,
   type ClientContext,
   type RecoverInput,
   claimStatus,
@@ -69,8 +69,8 @@ describe("when guardians have overridden a thief's policy", () => {
     const his = await conditions(owner.device, 'thief@example.org', 0);
     const plan = withOwnerContact(owner.hers.plan, { mail: 'thief@example.org' });
     if (act === 'policy') await changePolicy(owner.device, { backupId, ...his });
-    else if (act === 'no heirs') await rotate(owner.device, { ...owner.renewal, inheritance: null });
-    else await rotate(owner.device, { ...owner.renewal, ...(act === 'version' && { plan }) });
+    else if (act === 'no heirs') await commitRenewal(owner.device, { ...owner.renewal, inheritance: null });
+    else await commitRenewal(owner.device, { ...owner.renewal, ...(act === 'version' && { plan }) });
     const claim = await claimAs(federation, identity, { device: await time.device(deviceOptions), approvedBy: [1, 2] });
     await untilApproved(federation, claim, ALL, 2);
     const override = { backupId, identity, method: 'in-person', documents: ['passport'] };
@@ -154,7 +154,7 @@ describe("when guardians have overridden a thief's policy", () => {
     expect(reported.map((text) => parseEnvelopeOf(text, 'policy').body.number)).toEqual([1, 1, 1]);
     await recoverHers(device, { afterwards: 'install' });
     await changeOwnerContact(device, { backupId, contact: '+41 44' });
-    await rotate(device, renewal);
+    await commitRenewal(device, renewal);
     const plan = withOwnerContact(hers.plan, { contact: '+41 44' });
     expect(await readPolicy(device, backupId)).toMatchObject({ paths: hers.paths, plan });
   });
@@ -187,7 +187,7 @@ describe('when a take-over fails and its claim expires', () => {
     expect((await readState(device)).backups).toEqual([]);
     await ask(device);
     expect(await readState(device)).toMatchObject({ backups: [{ backupId }], claims: [{ takeOvers: [{ backupId }] }] });
-    await rotate(device, renewal);
+    await commitRenewal(device, renewal);
     expect(await fetchPolicy(device, backupId)).toMatchObject(hers);
   });
 
@@ -202,7 +202,7 @@ describe('when a renewal with other conditions fails', () => {
   async function failRenewal({ device, renewal }: Owner, reached: number, change: { inheritance?: null } = {}) {
     const away = ALL.slice(reached).map((index) => `${federation.at(index).url}/v1/enrolments/stage`);
     const cut = drop(({ url }) => away.includes(url));
-    const renewing = rotate(faulty(device, cut), { ...renewal, policy: { delaySeconds: 0 }, ...change });
+    const renewing = commitRenewal(faulty(device, cut), { ...renewal, policy: { delaySeconds: 0 }, ...change });
     await expect(renewing).rejects.toMatchObject({ code: 'TOO_FEW_GUARDIANS' });
     return (await readState(device)).enrolments[0]!;
   }
@@ -260,7 +260,9 @@ describe('when a renewal with other conditions fails', () => {
 describe('when the responses to an owner are lost', () => {
   it('checks the renewal that guardians committed, not the version that it replaced', async () => {
     const { device, renewal } = await enrolled();
-    await expect(rotate(faulty(device, dropResponse('/v1/enrolments/commit')), renewal)).rejects.toThrow(/guardian/);
+    await expect(commitRenewal(faulty(device, dropResponse('/v1/enrolments/commit')), renewal)).rejects.toThrow(
+      /guardian/,
+    );
     expect((await checkUp(device)).backups).toMatchObject([{ backupVersion: 2, healthy: 3, isRecoverable: true }]);
   });
 
@@ -274,7 +276,7 @@ describe('when the responses to an owner are lost', () => {
     await deleteBackup(device, backupId);
     expect((await checkUp(device)).backups).toMatchObject([{ deletedFrom, isRecoverable: false }]);
     expect((await readState(device)).backups).toMatchObject([{ endsAt: deletedFrom }]);
-    await rotate(device, renewal);
+    await commitRenewal(device, renewal);
     expect((await checkUp(device)).backups[0]).not.toHaveProperty('deletedFrom');
   });
 });

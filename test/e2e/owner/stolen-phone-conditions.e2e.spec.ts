@@ -86,8 +86,8 @@ describe('a recovered backup', () => {
     const { ownership } = await client.recover(device, { memorable, conditions: 'a typo' });
     expect(ownership.error).toMatchObject(UNCONFIRMED);
     await time.pass(200 * DAY);
-    await expect(client.rotate(device, renewal)).rejects.toMatchObject(UNCONFIRMED);
-    const unheard = client.rotate(faulty(device, drop(CHECK_UP)), renewal);
+    await expect(client.commitRenewal(device, renewal)).rejects.toMatchObject(UNCONFIRMED);
+    const unheard = client.commitRenewal(faulty(device, drop(CHECK_UP)), renewal);
     await expect(unheard).rejects.toMatchObject({ code: 'TOO_FEW_GUARDIANS' });
     await expect(client.previewRenewal(device, renewal)).rejects.toMatchObject(UNCONFIRMED);
     await expect(client.changeOwnerContact(device, { backupId, contact: '+41' })).rejects.toMatchObject(UNCONFIRMED);
@@ -190,7 +190,7 @@ describe('a will that she has taken over', () => {
     await client.chooseConditions(device, { backupId, conditions: hersIn(offered) });
     await client.changeOwnerContact(device, { backupId, contact: '+41' });
     expect(await findingsOn(device, backupId)).toEqual(['areHeirsBlocked']);
-    await client.rotate(device, renewal);
+    await client.commitRenewal(device, renewal);
     expect(heirOf(await client.fetchPolicy(device, backupId))).toBe('Cara');
     expect(await findingsOn(device, backupId)).toEqual([]);
   });

@@ -38,7 +38,9 @@ async function confirms(device: ClientContext, person: Person, text: string): Pr
   const { salt, kdf } = parseEnvelopeOf(manifest, 'manifest').body.header.paths.recovery!;
   const { input } = await stretchMemorable(normalizeMemorable(text), decodeBase64url(salt), kdf);
   const guesses = (await readState(device)).claims.flatMap(({ attempts }) => attempts);
-  return guesses.some((each) => encodeBase64url(blind(input.reveal(), each.blind).alpha) === each.alpha);
+  return guesses.some(
+    (each) => each.blind !== null && encodeBase64url(blind(input.reveal(), each.blind).alpha) === each.alpha,
+  );
 }
 
 describe('when a device takes over one of two backups', () => {
@@ -69,7 +71,7 @@ describe('when a device takes over one of two backups', () => {
   });
 
   it('erases the session keys once both are saved and guardians confirm that nothing is left', async () => {
-    const { signingSeed, sealingSeed } = (await readState(device)).claims.at(-1)!;
+    const { signingSeed, sealingSeed } = (await readState(device)).claims.at(-1)!.keys!;
     expect(await finishRecovery(device, first)).toBe(false);
     expect(await finishRecovery(faulty(device, drop('/v1/')), second)).toBe(false);
     expect(await finishRecovery(device, second)).toBe(true);
@@ -81,7 +83,7 @@ describe('when a device takes over one of two backups', () => {
   });
 });
 
-describe('when an earlier release has kept the blind of a take-over', () => {
+describe('when a state still has the blind of a take-over', () => {
   it('erases it in the next check-up', async () => {
     const person = await enrolPerson(federation);
     const { device } = await approved(person);

@@ -3,11 +3,11 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import {
   checkUp,
   claimStatus,
+  commitRenewal,
   deleteBackup,
   readState,
   recover,
   resumeEnrolment,
-  rotate,
   veto,
   WrongMemorableError,
   type ClientContext,
@@ -102,7 +102,7 @@ describe('when somebody loses their phone while two guardians are down', () => {
   it('leaves the phone without any rights over the backup', async () => {
     const { backupId } = person;
     const secrets = [{ label: 'other', kind: 'bip39', bytes: SecretBytes.from(utf8('of the thief')) }];
-    expect(await failureOf(rotate(phone, { backupId, identity, memorable: 'mine now', secrets }))).toMatch(
+    expect(await failureOf(commitRenewal(phone, { backupId, identity, memorable: 'mine now', secrets }))).toMatch(
       /OWNER_KEY_REPLACED|TOO_FEW_GUARDIANS/,
     );
     expect(await failureOf(deleteBackup(phone, backupId))).toBe('RefusedError OWNER_KEY_REPLACED');

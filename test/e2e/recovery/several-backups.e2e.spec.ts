@@ -2,6 +2,7 @@
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import {
   claimStatus,
+  commitRenewal,
   deleteBackup,
   enrol,
   finishRecovery,
@@ -10,7 +11,6 @@ import {
   recover,
   RefusedError,
   restoreBackups,
-  rotate,
   type ClientContext,
 } from '@wardkeep/client/internal';
 import { fileStore } from '@wardkeep/client/node';
@@ -189,7 +189,7 @@ it('shows a copy of the device that another has replaced one of her backups', as
   const { identity, memorable, backupId } = await enrolPerson(federation, { device });
   await enrolPerson(federation, { device, identity });
   await cp(`${folder}/state.json`, `${copy}/state.json`);
-  await rotate(device, { backupId, identity, memorable, secrets: secrets() });
+  await commitRenewal(device, { backupId, identity, memorable, secrets: secrets() });
   await store.release();
   const shown = async (state: string) => (await wardkeep(['check-up', '--state', state])).json;
   expect(await shown(copy)).toMatchObject({
@@ -306,7 +306,7 @@ it('keeps a recovery unfinished while the lost device holds a backup that needs 
   const device = await newDevice(first);
   const { backupId, identity, memorable } = await enrolPerson(federation, { ...first, seed: 'second' });
   const opened = await recover(device, { backup: first.backupId, memorable });
-  await rotate(first.device, { backupId, identity, memorable, secrets: secrets() });
+  await commitRenewal(first.device, { backupId, identity, memorable, secrets: secrets() });
   expect(await finishRecovery(device, opened)).toBe(false);
   expect((await claimStatus(device)).progress).toMatchObject({
     total: 2,

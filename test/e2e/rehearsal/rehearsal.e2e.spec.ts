@@ -1,7 +1,7 @@
 // @tier full
 /** One owner's rehearsals across a restore, a reshare, a renewal and a recovery (promise 9). */
 import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
-import { changeOwnerContact, claimStatus, recover, rehearse, rotate } from '@wardkeep/client/internal';
+import { changeOwnerContact, claimStatus, commitRenewal, recover, rehearse } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { signResponse } from '@wardkeep/protocol/internal';
 import { writeFileSync } from 'node:fs';
@@ -55,7 +55,7 @@ it('counts each item and version separately', async () => {
   expect(await attempt(second, 'a red boat')).toBe('wrong 2');
   const { device, backupId, identity } = second;
   const secrets = [{ label: 'note', kind: 'note', bytes: SecretBytes.from(utf8('under the oak')) }];
-  await rotate(device, { backupId, identity, memorable: 'a green kite over Chur', secrets });
+  await commitRenewal(device, { backupId, identity, memorable: 'a green kite over Chur', secrets });
   expect(await attempt(second, 'a green kite over Chur')).toBe('right 3');
 });
 

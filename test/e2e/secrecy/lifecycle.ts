@@ -175,10 +175,11 @@ async function deviceSecrets(name: string, device: ClientContext): Promise<Secre
   });
   return [
     ...owners.map((owner) => named('owner key', owner.seed)),
-    ...claims.flatMap(({ signingSeed, sealingSeed, attempts, takeOvers }) => [
-      named('session key', signingSeed),
-      named('session sealing key', sealingSeed),
-      ...attempts.map(({ blind }) => named('blind', blind)),
+    ...claims.flatMap(({ keys, attempts, takeOvers }) => [
+      ...(keys === null
+        ? []
+        : [named('session key', keys.signingSeed), named('session sealing key', keys.sealingSeed)]),
+      ...attempts.flatMap(({ blind }) => (blind === null ? [] : named('blind', blind))),
       ...takeOvers.map((takeOver) => named('new owner key', takeOver.seed)),
     ]),
   ];

@@ -3,7 +3,7 @@
 import { describeWith } from '../../support/prerequisites.js';
 import { writeFile } from 'node:fs/promises';
 import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
-import { changeOwnerContact, checkUp, inviteVia, join, recover, rotate, veto } from '@wardkeep/client/internal';
+import { changeOwnerContact, checkUp, commitRenewal, inviteVia, join, recover, veto } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { encodeRescueSheet, LIMITS } from '@wardkeep/protocol/internal';
 import {
@@ -79,7 +79,7 @@ describeWith(['rclone'], 'when all nodes are destroyed after a year', () => {
     const owner = { ...owners[at]!, seed: `${owners[at]!.seed} renewed` };
     const { device, backupId, identity, memorable } = owner;
     const secrets = [{ label: 'wallet', kind: 'bip39', bytes: SecretBytes.from(utf8(owner.seed)) }];
-    await rotate(device, { backupId, identity, memorable, secrets });
+    await commitRenewal(device, { backupId, identity, memorable, secrets });
     owners[at] = owner;
   }
 

@@ -1,7 +1,7 @@
 // @tier full
 import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
 import { writeFile } from 'node:fs/promises';
-import { checkUp, claimStatus, resumeEnrolment, rotate, veto } from '@wardkeep/client/internal';
+import { checkUp, claimStatus, commitRenewal, resumeEnrolment, veto } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { encodeRescueSheet, type RescueSheet } from '@wardkeep/protocol/internal';
 import { drop } from '@wardkeep/testing';
@@ -52,7 +52,7 @@ describeWith(['rclone'], 'when guardians restore copies of different ages', () =
     older = await Promise.all(nodes.map((node) => waitForCopy(node)));
     const { device, backupId, identity, memorable } = person;
     const secrets = [{ label: 'wallet', kind: 'file', bytes: SecretBytes.from(utf8('her new seed')) }];
-    await rotate(device, { backupId, identity, memorable, secrets });
+    await commitRenewal(device, { backupId, identity, memorable, secrets });
     newer = await Promise.all(nodes.map((node) => copyNow(node)));
   });
   afterEach(async () => {

@@ -113,7 +113,7 @@ export async function open(
   };
   const openedAt = Date.now();
   const { claimId } = await life.onDevice(device, (context) => openClaim(context, input));
-  const { signingSeed, federationId } = (await readState(device.context)).claims.at(-1)!;
+  const { keys, federationId } = (await readState(device.context)).claims.at(-1)!;
   const name = `${owner.name}'s claim ${owner.claims.length + 1} by ${who.claimant}`;
   const claim: RealClaim = {
     ...{ joined: [], isAppointed: false, continues: null, voidedAt: null, mayHaveBeenReady: false },
@@ -127,7 +127,7 @@ export async function open(
       willMatches: [],
       takenWills: [],
       releases: [],
-      session: { key: signingKeyPairFromSeed(signingSeed.reveal()), federationId },
+      session: { key: signingKeyPairFromSeed(keys!.signingSeed.reveal()), federationId },
     },
   };
   owner.claims.push(claim);

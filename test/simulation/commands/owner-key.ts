@@ -1,5 +1,5 @@
 // What the commands have in common that are signed with an owner key, by the owner or by a thief.
-import { enrol, type EnrolmentResult, nameExecutors, rotate } from '@wardkeep/client/internal';
+import { commitRenewal, enrol, type EnrolmentResult, nameExecutors } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { DEFAULT_INHERITANCE, EMPTY_PLAN } from '@wardkeep/protocol/internal';
 import fc from 'fast-check';
@@ -152,7 +152,9 @@ export async function draftVersion(life: Life, item: RealItem, terms: Terms, wit
         withoutSpare: terms.withoutSpare,
         ...(!isEverybodyUp && { minReceipts: 'fewest' as const }),
       };
-      return item.backupId === null ? enrol(device, request) : rotate(device, { ...request, backupId: item.backupId });
+      return item.backupId === null
+        ? enrol(device, request)
+        : commitRenewal(device, { ...request, backupId: item.backupId });
     });
   return { policy, secret, phrases, isRenamed, send };
 }

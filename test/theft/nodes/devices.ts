@@ -146,7 +146,7 @@ export class Devices {
       plan: plan ?? undefined,
     };
     const saved = await (known
-      ? client.rotate(context, { ...request, backupId: known })
+      ? client.commitRenewal(context, { ...request, backupId: known })
       : client.enrol(context, request));
     this.backupIds.set(version.item, saved.backupId);
     this.manifestIds.set(version, saved.manifestId);

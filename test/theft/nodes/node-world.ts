@@ -79,8 +79,8 @@ export class NodeWorld implements World {
       ...(diedAt !== undefined && { heir }),
     };
     this.#operators.claimIds.set(claim, (await this.#settled(openClaim(context, input))).claimId);
-    const { signingSeed, federationId } = (await readState(context)).claims.at(-1)!;
-    this.#sessions.set(claim, { key: signingKeyPairFromSeed(signingSeed.reveal()), federationId });
+    const { keys, federationId } = (await readState(context)).claims.at(-1)!;
+    this.#sessions.set(claim, { key: signingKeyPairFromSeed(keys!.signingSeed.reveal()), federationId });
     await this.#operators.approve(claim);
     if (diedAt === undefined) this.#expiries.clear();
   }

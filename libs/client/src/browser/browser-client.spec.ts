@@ -75,17 +75,17 @@ describe('when a page calls the client in a worker', () => {
     for (const name of Object.keys(OPERATIONS)) expect(client).toHaveProperty(name, expect.any(Function));
   });
 
-  it.each(['inspectVaultShares', 'lookAtVaultShares'] as const)('runs %s', async (name) => {
+  it('runs inspectVaultShares', async () => {
     const { client } = setUp();
     await client.join(invite);
-    expect(await client[name]({ secrets: [] })).toEqual([]);
+    expect(await client.inspectVaultShares({ secrets: [] })).toEqual([]);
   });
 
-  it.each(['subscribeToPush', 'takePushes'] as const)('runs %s, which needs a backup', async (name) => {
+  it('runs subscribeToPush, which needs a backup', async () => {
     const { client } = setUp();
     await client.join(invite);
     await expect(
-      client[name]({ endpoint: 'https://push.example/a', page: guardianAt(federation, 1).url }),
+      client.subscribeToPush({ endpoint: 'https://push.example/a', page: guardianAt(federation, 1).url }),
     ).rejects.toThrowCode('NOT_ENROLLED', 'InputError');
   });
 

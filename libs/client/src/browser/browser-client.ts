@@ -66,10 +66,6 @@ export function startClient(): BrowserClient {
 /**
  * Like {@link startClient}, for a worker that the caller has created.
  *
- * @example
- * ```ts
- * const client = connectClient(new Worker('/client.worker.js', { type: 'module' }));
- * ```
  * @param worker - runs `client.worker.js` and serves no other client
  */
 export function connectClient(worker: WorkerEnd): BrowserClient {

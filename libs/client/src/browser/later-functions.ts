@@ -18,7 +18,6 @@ export { previewBeneficiaryChange } from '../owner/life-events/change-beneficiar
 export { prepareInheritance } from '../owner/life-events/leave-backup.js';
 export { nameExecutors } from '../owner/name-executors.js';
 export { rehearse } from '../owner/rehearse.js';
-export { rotate } from '../owner/rotate.js';
 export { sendMailCode } from '../owner/send-mail-code.js';
 export { testSecretPhrase } from '../owner/test-secret-phrase.js';
 export { checkWalletsWith } from '../wallet/check-wallets.js';

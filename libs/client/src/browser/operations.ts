@@ -54,8 +54,6 @@ export const OPERATIONS = {
   renew: exclusive(1),
   previewPolicyChange: shared(1),
   changePolicyChecked: shared(1),
-  /** @deprecated Drops any secret that the request omits, without asking. Use `renew`. */
-  rotate: exclusive(1),
   checkUp: shared(1),
   checkIn: shared(2),
   checkInForOwner: shared(2),
@@ -106,14 +104,6 @@ export const OPERATIONS = {
   importState: exclusive(2),
   /** Deletes this origin's stored state and its encryption key. */
   forgetDevice: exclusive(0),
-  /** @deprecated Use `inspectVaultShares`. */
-  lookAtVaultShares: shared(1),
-  /** @deprecated Use `subscribeToPush`. */
-  takePushes: shared(1),
-  /** @deprecated Use `previewRenewal`. */
-  previewRotation: shared(1),
-  /** @deprecated Use `renew`. */
-  rotateChecked: exclusive(1),
 } satisfies { [Name in keyof typeof functions]: Operation<Required<Parameters<Bound<Name>>>['length']> };
 
 /**

@@ -32,12 +32,12 @@ export { dropEnrolment } from '../owner/drop-enrolment.js';
 export { chooseConditions, fetchConditions } from '../owner/choose-conditions.js';
 export { fetchPolicy } from '../owner/fetch-policy.js';
 export { finishEnrolments } from '../owner/finish-enrolments.js';
-export { inspectVaultShares, inspectVaultShares as lookAtVaultShares } from '../owner/inspect-vault-shares.js';
+export { inspectVaultShares } from '../owner/inspect-vault-shares.js';
 export { endNameChange, listNameChanges, startNameChange } from '../owner/life-events/name-change.js';
 export { ownerDefaults } from '../owner/life-events/owner-defaults.js';
 export { readPolicy } from '../owner/read-policy.js';
 export { resumeEnrolment } from '../owner/resume-enrolment.js';
-export { subscribeToPush, subscribeToPush as takePushes } from '../owner/subscribe-to-push.js';
+export { subscribeToPush } from '../owner/subscribe-to-push.js';
 export { veto } from '../owner/veto.js';
 export { deviceOverview as overview };
 
@@ -83,7 +83,6 @@ export const openClaim = later('openClaim');
 export const recallGuess = later('recallGuess');
 export const joinClaim = later('joinClaim');
 export const enrol = later('enrol');
-export const rotate = later('rotate');
 export const nameExecutors = later('nameExecutors');
 export const testSecretPhrase = later('testSecretPhrase');
 export const previewPolicyChange = later('previewPolicyChange');
@@ -100,7 +99,6 @@ export const fetchGuardians = later('fetchGuardians');
 export const joinedGuardians = later('joinedGuardians');
 export const protectWallet = later('protectWallet');
 export const restoreWallet = later('restoreWallet');
-export { previewRenewal as previewRotation, renew as rotateChecked };
 
 export const join = async (context: WorkerContext, invite: string) =>
   federationView(context, await joinFederation(context, invite));

@@ -69,7 +69,7 @@ export interface ClientContext {
  * @example
  * ```ts
  * const context = clientContext({
- *   store: memoryStore(),
+ *   store: await fileStore('./device'),
  *   patience: { timeoutMs: 30_000 },
  *   onProgress: ({ step, state }) => console.log(step, state),
  * });

@@ -26,7 +26,7 @@ export async function unlockShare(
 ): Promise<OpenShareFile & { readonly matchesSheet: boolean }> {
   const { start, whole } = await peekAt(file, SHARE_FILE_START_BYTES);
   const sheet = sheets.length > 0 && (await shareFileLock(start)) === 'sheet' ? await getSheet(start, sheets) : null;
-  // Each attempt costs a second, so the forms of earlier releases come after all that were typed.
+  // Each attempt costs a second, so all typed passphrases come first. The other forms open files whose passphrase was not normalised.
   const forms = [...passphrases, ...passphrases.flatMap((typed) => passphrasesToTry([typed]))];
   const opened = await openShareFile(whole, sheet ?? (forms.length === 0 ? null : forms), { acceptsEarlyExport: true });
   return { ...opened, matchesSheet: sheet !== null };

@@ -24,7 +24,7 @@ export const NUMBERED = BARE.split(' ')
   .map((word, at) => `${at + 1}. ${word}\n`)
   .join('');
 
-/** Seals a will with exactly this phrase, as releases before 0.5.1 did. */
+/** Seals a will with exactly this phrase, and not with its canonical form. */
 export async function sealWill({ membership, config, now }: TestFederation, phrase: string) {
   const ownerKey = generateSigningKeyPair(systemRng);
   return sealBackup(

@@ -31,7 +31,7 @@ import {
   sealFor,
   type ReleasingNodes,
 } from '../claimant/recovery/releasing-nodes.fixture.js';
-import { rotate } from '../owner/rotate.js';
+import { commitRenewal } from '../owner/changes/commit-renewal.js';
 
 const federation = buildFederation({ guardians: 5 });
 const NEW_GUARDIANS = [1, 3, 4, 5, 6, 7];
@@ -125,7 +125,7 @@ describe('when a reshare happens during an enrolment', () => {
   it('rotates with the new guardians', async () => {
     const { backupId } = await enrol(device(), request());
     await nodes.move();
-    expect(await rotate(device(), { ...request(), backupId })).toMatchObject({ holders: NEW_GUARDIANS });
+    expect(await commitRenewal(device(), { ...request(), backupId })).toMatchObject({ holders: NEW_GUARDIANS });
   });
 });
 

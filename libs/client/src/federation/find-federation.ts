@@ -22,8 +22,6 @@ import {
 interface FoundFederation {
   /** Internally consistent, but unauthenticated until the fingerprint is compared. */
   readonly membership: Membership;
-  /** @deprecated Use `membership.current`. */
-  readonly config: Membership['current'];
   /** Announced URLs by guardian index. */
   readonly urls: ReadonlyMap<number, readonly string[]>;
   /** Contact text by guardian index. */
@@ -70,7 +68,7 @@ export async function findFederation(context: ClientContext, url: string): Promi
     });
     const { urls: urlsByIndex, contacts, former: left } = federationOf(context, membership, known);
     const former = left.map((each) => ({ index: each.index, urls: each.urls }));
-    return { membership, config, urls: urlsByIndex, contacts, former, fingerprint: fingerprintOf(config.id), invite };
+    return { membership, urls: urlsByIndex, contacts, former, fingerprint: fingerprintOf(config.id), invite };
   });
 }
 

@@ -9,7 +9,7 @@ import { enrolledOwner } from './enrolled-owner.fixture.js';
 import { deviceOf } from '../federation/epoch-transition.fixture.js';
 import { fetchPolicy } from './fetch-policy.js';
 import { readPolicy } from './read-policy.js';
-import { rotate, type RotateRequest } from './rotate.js';
+import { commitRenewal, type NewVersionRequest } from './changes/commit-renewal.js';
 
 describe('when an owner changes a backup from one of several devices', () => {
   const federation = buildFederation({ guardians: 3 });
@@ -23,8 +23,8 @@ describe('when an owner changes a backup from one of several devices', () => {
     newDevice = (...faults) => deviceOf(memoryStore(owner.enrolled), nodes.transport, ...faults);
   });
   const changes = { policy: { delaySeconds: 900_000 }, plan: { ...EMPTY_PLAN, facts: 'born in Uster' } };
-  const renewOn = (device: ClientContext, settings: Partial<RotateRequest> = changes) =>
-    rotate(device, {
+  const renewOn = (device: ClientContext, settings: Partial<NewVersionRequest> = changes) =>
+    commitRenewal(device, {
       backupId,
       identity: { surname: 'Müller', givenNames: 'Anna', dateOfBirth: '1980-02-03' },
       memorable: 'third oven',

@@ -15,7 +15,7 @@ import { deviceOf, inviteTo } from '../federation/epoch-transition.fixture.js';
 import { nameExecutors } from './name-executors.js';
 import { changePolicy } from './change-policy.js';
 import { readPolicy } from './read-policy.js';
-import { rotate } from './rotate.js';
+import { commitRenewal } from './changes/commit-renewal.js';
 
 const IDENTITY = { surname: 'Müller', givenNames: 'Anna', dateOfBirth: '1980-02-03' };
 const NOTARY = { surname: 'Zbinden', givenNames: 'Urs', dateOfBirth: '1970-01-02' };
@@ -82,8 +82,8 @@ describe('when an owner sets an inheritance policy', () => {
 
   it('requires the secret phrase for a renewal, unless the inheritance path is removed', async () => {
     const request = { backupId, identity: IDENTITY, memorable: 'third oven', secrets: secrets() };
-    await expect(rotate(device(), request)).rejects.toThrowCode('INPUT_INVALID', 'InputError');
-    await rotate(device(), { ...request, inheritance: null });
+    await expect(commitRenewal(device(), request)).rejects.toThrowCode('INPUT_INVALID', 'InputError');
+    await commitRenewal(device(), { ...request, inheritance: null });
     const [backup] = (await readState({ store })).backups;
     const { paths } = parseEnvelopeOf(backup!.manifest, 'manifest').body.header;
     expect(Object.keys(paths)).toEqual(['recovery']);

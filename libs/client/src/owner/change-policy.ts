@@ -47,12 +47,6 @@ export interface PolicyChange {
  *
  * It loosens and drops conditions without asking: prefer `changePolicyChecked`.
  *
- * @example
- * ```ts
- * const { paths, plan } = await fetchPolicy(context, backupId);
- * const recovery = { ...paths.recovery, delaySeconds: 3 * 24 * 3600 };
- * await changePolicy(context, { backupId, paths: { ...paths, recovery }, plan: plan ?? EMPTY_PLAN });
- * ```
  * @throws ProtocolError POLICY_INVALID; InputError NOT_JOINED, NOT_ENROLLED, BACKUP_DELETED
  * @throws InputError INPUT_INVALID if a renewal was interrupted during its commit and must be resumed first
  * @throws RefusedError such as POLICY_INVALID or OWNER_KEY_REPLACED; TooFewGuardiansError

@@ -10,7 +10,7 @@ import { checkInForOwner } from './check-in-for-owner.js';
 import { deleteBackup } from './delete-backup.js';
 import { enrol } from './enrol.js';
 import { enrolledOwner } from './enrolled-owner.fixture.js';
-import { rotate } from './rotate.js';
+import { commitRenewal } from './changes/commit-renewal.js';
 
 const federation = buildFederation({ guardians: 3 });
 let device: (...faults: Fault[]) => ClientContext;
@@ -76,7 +76,7 @@ it('resends a check-in from just before a renewal, but signs a deletion afresh',
   const before = { ...(await checkInForOwner(device(), [first])), ...(await deleteBackup(device(), first)) };
   const identity = { surname: 'Müller', givenNames: 'Anna', dateOfBirth: '1980-02-03' };
   const secrets = [{ label: 'note', kind: 'note', bytes: SecretBytes.from(utf8('another note')) }];
-  await rotate(device(), { backupId: first, identity, memorable: 'third oven', secrets });
+  await commitRenewal(device(), { backupId: first, identity, memorable: 'third oven', secrets });
   expect((await checkInForOwner(device(), [first])).at).toBe(before.at);
   expect((await deleteBackup(device(), first)).effectiveAt).toBeGreaterThan(before.effectiveAt);
 });

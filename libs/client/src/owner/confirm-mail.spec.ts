@@ -6,12 +6,12 @@ import { deviceOverview } from '../device/views.js';
 import { changeOwnerContact } from './change-owner-contact.js';
 import { confirmMail } from './confirm-mail.js';
 import { sendMailCode } from './send-mail-code.js';
-import { changeState, memoryStore, type ClientContext } from '../core/index.js';
+import { memoryStore, type ClientContext } from '../core/index.js';
 import { enrolledOwner } from './enrolled-owner.fixture.js';
 import { deviceOf } from '../federation/epoch-transition.fixture.js';
 import { changePolicy } from './change-policy.js';
 import { readPolicy } from './read-policy.js';
-import { rotate } from './rotate.js';
+import { commitRenewal } from './changes/commit-renewal.js';
 
 describe('when an owner has given a mail address', () => {
   const federation = buildFederation({ guardians: 3 });
@@ -103,15 +103,11 @@ describe('when an owner has given a mail address', () => {
     });
   });
 
-  it.each([
-    ['knows the backup', true],
-    ['has only the owner key', false],
-  ])('keeps it through a renewal with a new telephone number, on a device that %s', async (_title, isKnown) => {
+  it('keeps it through a renewal with a new telephone number', async () => {
     await setMail('anna@example.org');
-    if (!isKnown) await changeState(device, (state) => ({ ...state, backups: [] }));
     const secrets = [{ label: 'wallet', kind: 'bip39', bytes: SecretBytes.from(utf8('legal winner')) }];
     const identity = { surname: 'Müller', givenNames: 'Anna', dateOfBirth: '1980-02-03' };
-    await rotate(device, { backupId, identity, memorable: 'third oven', secrets, contact: '+41 44' });
+    await commitRenewal(device, { backupId, identity, memorable: 'third oven', secrets, contact: '+41 44' });
     const { plan } = await readPolicy(device, backupId);
     expect(plan?.owner).toEqual({ contact: '+41 44', mail: 'anna@example.org', language: 'en' });
   });

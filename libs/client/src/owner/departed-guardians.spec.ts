@@ -10,7 +10,7 @@ import { changeOwnerContact } from './change-owner-contact.js';
 import { changePolicy } from './change-policy.js';
 import { enrol } from './enrol.js';
 import { readPolicy } from './read-policy.js';
-import { rotate } from './rotate.js';
+import { commitRenewal } from './changes/commit-renewal.js';
 
 const digest = 'A'.repeat(43);
 const policy = { ...DEFAULT_INHERITANCE, approvals: 4, executors: [{ digest, guardianIndex: 5 }] };
@@ -34,7 +34,7 @@ describe('when the executor has stopped being a guardian, and fewer remain than 
   });
 
   it.each<[string, () => Promise<unknown>]>([
-    ['a renewal', () => rotate(device, { ...will(), backupId })],
+    ['a renewal', () => commitRenewal(device, { ...will(), backupId })],
     ['a new warning address', () => changeOwnerContact(device, { backupId, mail: 'anna@example.org' })],
     ['another item of the same plan', async () => ({ backupId } = await enrolWill())],
   ])('keeps the executor and requires all remaining guardians in %s', async (_name, change) => {

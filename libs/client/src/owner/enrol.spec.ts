@@ -30,7 +30,7 @@ import { dropEnrolment } from './drop-enrolment.js';
 import { resumeEnrolment } from './resume-enrolment.js';
 import { joinAndEnrol } from './join-and-enrol.js';
 import { join } from '../federation/join.js';
-import { rotate } from './rotate.js';
+import { commitRenewal } from './changes/commit-renewal.js';
 
 const IDENTITY = { surname: 'Müller', givenNames: 'Anna', dateOfBirth: '1980-02-03' };
 const SECRET = { label: 'wallet', kind: 'bip39', bytes: SecretBytes.from(utf8('legal winner thank year')) };
@@ -303,7 +303,7 @@ describe.each(EPOCHS)('when a device enrols in %s', (_name, build) => {
       ({ backupId } = await enrol(device(), { ...request(), policy: { approvals: 4 } }));
     });
     it('rotates to the next version, with its label and policy', async () => {
-      const result = await rotate(device(), { ...request(), backupId });
+      const result = await commitRenewal(device(), { ...request(), backupId });
       expect(result).toMatchObject({ backupId, backupVersion: 2, holders: [1, 2, 3, 4, 5].map(at) });
       const [backup] = (await readState({ store })).backups;
       expect(backup).toMatchObject({ backupVersion: 2, label: 'wallet' });
@@ -312,13 +312,13 @@ describe.each(EPOCHS)('when a device enrols in %s', (_name, build) => {
     });
     it('skips to a higher version if guardians hold one that this device does not know', async () => {
       const before = (await store.load())!;
-      await rotate(device(), { ...request(), backupId });
+      await commitRenewal(device(), { ...request(), backupId });
       await store.save(before);
-      expect(await rotate(device(), { ...request(), backupId })).toMatchObject({ backupVersion: 3 });
+      expect(await commitRenewal(device(), { ...request(), backupId })).toMatchObject({ backupVersion: 3 });
     });
     it('throws NOT_ENROLLED for a backup that it does not know', async () => {
       const unknown = 'AAAAAAAAAAAAAAAAAAAAAA' as BackupId;
-      await expect(rotate(device(), { ...request(), backupId: unknown })).rejects.toMatchObject({
+      await expect(commitRenewal(device(), { ...request(), backupId: unknown })).rejects.toMatchObject({
         code: 'NOT_ENROLLED',
       });
       await expect(deleteBackup(device(), unknown)).rejects.toMatchObject({ code: 'NOT_ENROLLED' });
@@ -364,7 +364,7 @@ describe.each(EPOCHS)('when a device enrols in %s', (_name, build) => {
     it('stores the deletion date until a new version replaces the backup', async () => {
       const { effectiveAt } = await deleteBackup(device(), backupId);
       expect((await readState(device())).backups[0]?.endsAt).toBe(effectiveAt);
-      await rotate(device(), { ...request(), backupId });
+      await commitRenewal(device(), { ...request(), backupId });
       expect((await readState(device())).backups[0]?.endsAt).toBeUndefined();
     });
   });

@@ -15,7 +15,7 @@ import { enrolledOwner } from './enrolled-owner.fixture.js';
 import { fetchPolicy } from './fetch-policy.js';
 import { finishEnrolments } from './finish-enrolments.js';
 import { ownerDefaults } from './life-events/owner-defaults.js';
-import { rotate } from './rotate.js';
+import { commitRenewal } from './changes/commit-renewal.js';
 
 const federation = buildFederation({ guardians: 3 });
 const down = drop(federation.guardians[2]!.url);
@@ -85,7 +85,7 @@ it('leaves a cancelled enrolment to the owner', async () => {
 
 describe('when a renewal and a new backup wait for a guardian', () => {
   beforeEach(async () => {
-    await expect(rotate(device(down), { ...request(), backupId })).rejects.toMatchObject(TOO_FEW);
+    await expect(commitRenewal(device(down), { ...request(), backupId })).rejects.toMatchObject(TOO_FEW);
     await expect(enrol(device(down), request())).rejects.toMatchObject(TOO_FEW);
   });
 

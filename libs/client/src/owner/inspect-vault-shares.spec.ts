@@ -7,7 +7,7 @@ import { changeState, memoryStore, readState, type DeviceStore } from '../core/i
 import { enrol, type EnrolRequest } from './enrol.js';
 import { join } from '../federation/join.js';
 import { deviceOf, inviteTo } from '../federation/epoch-transition.fixture.js';
-import { rotate } from './rotate.js';
+import { commitRenewal } from './changes/commit-renewal.js';
 import { base64, lockedShare, messageOf, shareOf } from './vault-share/vault-share.fixture.js';
 import { inspectVaultShares, nameVaultShares, type SecretToEnrol } from './inspect-vault-shares.js';
 
@@ -122,7 +122,7 @@ describe('when a vault share was enrolled', () => {
   it('throws VAULT_SHARE_REPLACED if a later round would replace it, unless overridden', async () => {
     const [{ backupId } = { backupId: undefined! }] = (await readState({ store })).backups;
     const next = (...despite: readonly 'VAULT_SHARE_REPLACED'[]) =>
-      rotate(device(), {
+      commitRenewal(device(), {
         backupId,
         identity: { surname: 'Müller', givenNames: 'Anna', dateOfBirth: '1980-02-03' },
         memorable: 'third oven',

@@ -31,7 +31,7 @@ import { join } from '../federation/join.js';
 import { enrol } from './enrol.js';
 import { buildCheckedSalt } from './phrase-check.js';
 import { testSecretPhrase } from './test-secret-phrase.js';
-import { rotate } from './rotate.js';
+import { commitRenewal } from './changes/commit-renewal.js';
 
 const PHRASE = 'under the old oak';
 const will = (phrase: string) => ({
@@ -88,7 +88,7 @@ describe('when an owner tests a secret phrase', () => {
 
   it('follows a renewal with a new phrase', async () => {
     const device = copyOfDevice();
-    await rotate(device, { ...will('under the old elm'), backupId });
+    await commitRenewal(device, { ...will('under the old elm'), backupId });
     expect(await testSecretPhrase(device, { backupId, phrase: PHRASE })).toBe('mismatch');
     expect(await testSecretPhrase(device, { backupId, phrase: 'under the old elm' })).toBe('match');
   });

@@ -26,14 +26,7 @@ export function toLabel(text: string, ending?: string): string {
   return `${visible.slice(0, MAX_LABEL_LENGTH - end.length).replace(UNSEEN, '')}${end}`.trim();
 }
 
-/**
- * Appends the extension of `fileName` to a label that lacks it.
- *
- * @example
- * ```ts
- * const label = withExtension('My passwords', 'passwords.kdbx');
- * ```
- */
+/** Appends the extension of `fileName` to a label that lacks it. */
 export function withExtension(label: string, fileName: string): string {
   const extension = extensionOf(toLabel(fileName));
   return label.toLowerCase().endsWith(extension.toLowerCase()) ? label : toLabel(`${label}${extension}`, extension);

@@ -173,7 +173,6 @@ const OWNER: readonly Row[] = [
     (device) => client.joinAndEnrol(device, inviteTo(founding), secret(), IDENTITY, MEMORABLE),
     [],
   ],
-  ['rotate', 'commit', (device, backupId) => client.rotate(device, { ...request(), backupId }), []],
   ['previewRenewal', 'checkUp', (device, backupId) => client.previewRenewal(device, { ...request(), backupId }), []],
   ['renew', 'commit', renewAsPreviewed, []],
   ['previewPolicyChange', 'checkUp', (device, backupId) => client.previewPolicyChange(device, stricter(backupId)), []],
@@ -238,11 +237,6 @@ const EXEMPT: readonly OperationName[] = [
   'endNameChange',
   'overview',
   'readPolicy',
-  // Former names.
-  'lookAtVaultShares',
-  'takePushes',
-  'previewRotation',
-  'rotateChecked',
 ];
 
 /** Real nodes that have departed reject each statement in a 200 response. */

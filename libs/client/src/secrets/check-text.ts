@@ -188,7 +188,7 @@ export const loadListsFor = async (text: string): Promise<readonly WordList[]> =
 /** Devices store check values of the result, so it must never change for a text that has one. */
 export function findCanonicalText(text: string, lists: readonly WordList[]): string | null {
   const key = text.length > MAX_TEXT_LENGTH ? null : findOnlyKey(text);
-  // Earlier releases stored no check value for a WIF key, and a renewal compares theirs with ours.
+  // Stored contents have no check value for a WIF key, so a renewal must derive none to compare with them.
   if (key !== null)
     return key.warnings.includes('public-key') || ['descriptor', 'wif'].includes(key.format) ? null : key.text;
   const check = checkBareSeed(text, lists);

@@ -74,7 +74,7 @@ export function canonicalPhrase(typed: string): string {
 }
 
 /**
- * The distinct texts to try on a path, the likeliest first. Earlier releases encrypted with a generated phrase as it was
+ * The distinct texts to try on a path, the likeliest first. Some backups are encrypted with a generated phrase as it was
  * given, numbering included.
  *
  * @throws ProtocolError as `normalizeMemorableText`

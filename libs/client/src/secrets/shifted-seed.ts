@@ -1,4 +1,4 @@
-/** Recognises a seed that a portal before 0.13 stored with its label as word 1, and its last word as the passphrase. */
+/** Recognises a seed that was stored with its label as word 1, and its last word as the passphrase. */
 import type { BackupSecret } from '@wardkeep/protocol/internal';
 import { loadListsFor } from './check-text.js';
 import { checkBareSeed, isSeed, wordsOf } from './seed-phrase.js';

@@ -24,7 +24,7 @@ import type { EnrolmentResult } from '../owner/enrolment/stage-and-commit.js';
 import { fetchPolicy } from '../owner/fetch-policy.js';
 import { openOwnBackup } from '../owner/owner-statement.js';
 import { rehearseWith } from '../owner/rehearse.js';
-import { rotate } from '../owner/rotate.js';
+import { commitRenewal } from '../owner/changes/commit-renewal.js';
 import { testSecretPhrase } from '../owner/test-secret-phrase.js';
 import { isInviteNote, isUpToDate, type HeldWallet } from './held-wallet.js';
 import { byFederation, factsOf } from '../secrets/fedimint/invite-summary.js';
@@ -78,11 +78,11 @@ export async function updateWallet(
   if (isCurrent && differences.length === 0) return null;
   const secrets = [{ ...secret, label: held.secret.label }, ...otherSecrets];
   const renewal = { federationId, backupId, identity, memorable, secrets, minReceipts, remembersName: true };
-  if (phrase === null) return rotate(context, renewal);
+  if (phrase === null) return commitRenewal(context, renewal);
   const { inheritance: policy } = (await fetchPolicy(context, backupId, federationId)).paths;
   // The default would leave the backup to anyone with the phrase.
   if (policy === undefined) throw wouldLose('guardians reported no conditions for heirs');
-  return rotate(context, { ...renewal, inheritance: { phrase, policy } });
+  return commitRenewal(context, { ...renewal, inheritance: { phrase, policy } });
 }
 
 /** @returns the claim key of the stored version */

@@ -1,4 +1,4 @@
-import { recover, rotate, type Recovered } from '@wardkeep/client/internal';
+import { commitRenewal, recover, type Recovered } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import type { StatementId } from '@wardkeep/protocol/internal';
 import type { CorruptGuardian } from '../../../faults/corrupt-guardian.js';
@@ -101,6 +101,6 @@ export class LyingGuardians {
 async function rotated(person: Person): Promise<Person> {
   const { device, identity, memorable, backupId, seed } = person;
   const secrets = [{ label: 'wallet', kind: 'bip39', bytes: SecretBytes.from(utf8(seed)) }];
-  const { manifestId } = await rotate(device, { backupId, identity, memorable, secrets });
+  const { manifestId } = await commitRenewal(device, { backupId, identity, memorable, secrets });
   return { ...person, manifestId };
 }

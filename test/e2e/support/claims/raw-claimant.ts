@@ -53,8 +53,8 @@ export class RawClaimant {
     const claim = claimId === undefined ? claims.at(-1) : claims.find((each) => each.claimId === claimId);
     if (claim === undefined) throw new Error('device has no such claim');
     const session = {
-      signing: signingKeyPairFromSeed(claim.signingSeed.reveal()),
-      sealing: sealingKeyPairFromSeed(claim.sealingSeed.reveal()),
+      signing: signingKeyPairFromSeed(claim.keys!.signingSeed.reveal()),
+      sealing: sealingKeyPairFromSeed(claim.keys!.sealingSeed.reveal()),
     };
     return new RawClaimant(await openFederation(device, claim.federationId), claim.claimId, session, claim);
   }

@@ -49,7 +49,8 @@ export async function stealPhone(
   await time.pass(2 * DAY);
   await client.changePolicy(phone, { backupId, ...(await leaveTo('Cara')) });
   await time.pass(100 * DAY);
-  if (renews) await client.rotate(phone, { ...(await versionFor('Thief')), backupId, secrets: secretsOf('his seed') });
+  if (renews)
+    await client.commitRenewal(phone, { ...(await versionFor('Thief')), backupId, secrets: secretsOf('his seed') });
   else await client.changePolicy(phone, { backupId, ...(await leaveTo('Thief')) });
 
   const claim = await claimAs(federation, identity, {

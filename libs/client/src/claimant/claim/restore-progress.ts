@@ -91,7 +91,7 @@ function restoredIds(state: DeviceState, claim: StoredClaim): Set<string> {
 export function idsOfNewKeys({ owners, backups, claims }: DeviceState, claim: StoredClaim): string[] {
   const next = claims.filter((each) => isRecovery(each) && each.openedAt > claim.openedAt);
   const later = owners
-    .filter(({ createdAt }) => next.some(({ openedAt }) => createdAt >= openedAt))
+    .filter(({ createdAt }) => next.some(({ openedAt }) => createdAt !== null && createdAt >= openedAt))
     .map(({ key }) => key);
   const keys = new Set([takeOversOf(claim)[0]?.newOwnerKey, ...later]);
   return backups.filter(({ ownerKey }) => keys.has(ownerKey)).map(({ backupId }) => backupId);

@@ -75,8 +75,8 @@ describe.each(EPOCHS)('when a recovered backup is taken over in %s', (_name, bui
       { ...ownerStatementFields(own, body.issuedAt - 120_000), type: 'check-in', backupId, nonce: 'A'.repeat(43) },
       own.key,
     );
-    const words = [...stored!.words!, ...Array.from({ length: 64 }, () => old.text)];
-    await changeState(device, (state) => ({ ...state, backups: [{ ...stored!, words }] }));
+    const recentStatements = Array.from({ length: 64 }, () => old.text);
+    await changeState(device, (state) => ({ ...state, backups: [{ ...stored!, recentStatements }] }));
     await checkIn(device, backupId);
     const plan = withOwnerContact(EMPTY_PLAN, { mail: 'anna@example.org' });
     await changePolicy(device, { backupId, paths: { recovery: {} }, plan });
@@ -110,7 +110,9 @@ describe.each(EPOCHS)('when a recovered backup is taken over in %s', (_name, bui
     const takeOver = (await readState({ store })).claims[0]!.takeOvers.at(-1);
     await recoverThen('install');
     expect(carried()[0]!.at(-1)).toBe(takeOver?.statement);
-    expect((await readState({ store })).claims[0]!.takeOvers).toHaveLength(1);
+    expect((await readState({ store })).claims[0]!.takeOvers).toEqual([
+      { ...takeOver, bundlePlanKey: undefined, contents: undefined },
+    ]);
   });
 
   it('adopts only a policy that t guardians report', async () => {

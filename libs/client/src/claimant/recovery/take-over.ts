@@ -40,7 +40,7 @@ import type { CorrectGuess } from './evaluate-guess.js';
 import { findOtherGuesses } from './guess.js';
 import { storeTakeOver } from './store-take-over.js';
 import { listVersionConditions, settleConditions, type OwnChoice } from './own-conditions.js';
-import { rotateFrom, type RotateRequest } from '../../owner/rotate.js';
+import { commitRenewal, type NewVersionRequest } from '../../owner/changes/commit-renewal.js';
 
 /**
  * The ownership of a backup after its recovery.
@@ -113,7 +113,7 @@ export async function settleOwnership(
     if (conditions.length > 0) return { status: 'installed', installed, conditions, error: conditionsUnconfirmed() };
     const { stored } = await openOwnBackup(context, installed.backupId, claim.federation.federationId);
     if (wanted.afterwards === 'rotate' && (await isAccepted(context, stored, wanted)))
-      return { status: 'rotated', installed, rotation: await renew(context, correct, stored, wanted) };
+      return { status: 'rotated', installed, rotation: await renewRecovered(context, correct, stored, wanted) };
     await reaffirmPolicy(context, stored);
     return { status: 'installed', installed };
   } catch (error) {
@@ -148,7 +148,7 @@ export const isRenewed = ({ manifest, ownerKey }: StoredBackup): boolean =>
   parseEnvelopeOf(manifest, 'manifest').body.header.ownerKey === ownerKey;
 
 /** Rotates with the same secrets, words, conditions and plan. */
-async function renew(
+async function renewRecovered(
   context: ClientContext,
   { guess: { claim, backup } }: CorrectGuess,
   { federationId, backupId, policy, manifest }: StoredBackup,
@@ -164,7 +164,7 @@ async function renew(
   // The default would leave the backup to anyone with the phrase. An older version's heirs were removed by the lost one.
   if (hasHeirs && inheritance === undefined && !isOlder(backup))
     throw new InputError('INPUT_INVALID', 'guardians reported no conditions for heirs: renew the backup and set them');
-  const request: RotateRequest = {
+  const request: NewVersionRequest = {
     federationId,
     backupId,
     identity: parseLookupId(claim.lookupId.reveal()),
@@ -176,7 +176,7 @@ async function renew(
     label,
     minReceipts,
   };
-  return rotateFrom(context, request, 'stored');
+  return commitRenewal(context, request, 'stored');
 }
 
 /**

@@ -30,17 +30,17 @@ const full: DeviceState = {
 const full2 = { ...full, federations: full.federations.map((entry) => ({ ...entry, highestEpoch: 2 })) };
 
 describe('when a device state is stored', () => {
-  it('round-trips through encoding and parsing', () => {
+  it('round-trips through encoding and parsing', async () => {
     const text = encodeDeviceState(full);
-    expect(encodeDeviceState(parseDeviceState(text))).toBe(text);
-    expect(parseDeviceState(text).owners[0]?.seed.equals(secret)).toBe(true);
+    expect(encodeDeviceState(await parseDeviceState(text))).toBe(text);
+    expect((await parseDeviceState(text)).owners[0]?.seed.equals(secret)).toBe(true);
   });
 
   it.each([
-    [1, {}],
-    [2, { contents: { identity: 'AAAAAAAAAAA' } }],
-    [2, { newIdentity: { surname: 'Berg', givenNames: 'Anna', dateOfBirth: '1970-02-03' } }],
-  ])('writes version %i for a backup with %j, and reads it back', (version, members) => {
+    {},
+    { contents: { identity: 'AAAAAAAAAAA' } },
+    { bundlePlanKey: secret, stagedPolicies: [{ number: 2, issuedAt: 5 }] },
+  ])('writes version 3 for a backup with %j, and reads it back', async (members) => {
     const { ownerKey } = samples.manifest.body.header;
     const texts = { manifest: samples.manifest.text, epochPart: samples.manifest.text, policy: samples.policy.text };
     const backup = {
@@ -55,8 +55,8 @@ describe('when a device state is stored', () => {
       ...members,
     };
     const text = encodeDeviceState({ ...full, backups: [backup] });
-    expect(JSON.parse(text).version).toBe(version);
-    expect(parseDeviceState(text).backups).toEqual([backup]);
+    expect(JSON.parse(text).version).toBe(3);
+    expect((await parseDeviceState(text)).backups).toEqual([backup]);
   });
 
   it('hides secrets from JSON.stringify, but includes them in the encoded state', () => {
@@ -66,16 +66,24 @@ describe('when a device state is stored', () => {
 
   it.each([
     ['no json', '{"version":1', 'STATE_MALFORMED'],
-    ['a missing list', JSON.stringify({ ...EMPTY_STATE, claims: undefined }), 'STATE_MALFORMED'],
-    ['an unknown member', JSON.stringify({ ...EMPTY_STATE, more: 1 }), 'STATE_MALFORMED'],
-    ['a later version', JSON.stringify({ version: 3 }), 'STATE_UNSUPPORTED'],
-  ])('throws for %s', (_name, text, code) => {
-    expect(() => parseDeviceState(text)).toThrowCode(code, 'InputError');
+    ['a missing list', JSON.stringify({ ...EMPTY_STATE, version: 3, claims: undefined }), 'STATE_MALFORMED'],
+    [
+      'a missing list in version 2',
+      JSON.stringify({ ...EMPTY_STATE, version: 2, claims: undefined }),
+      'STATE_MALFORMED',
+    ],
+    ['no version', JSON.stringify(EMPTY_STATE), 'STATE_MALFORMED'],
+    ['version 0', JSON.stringify({ ...EMPTY_STATE, version: 0 }), 'STATE_MALFORMED'],
+    ['an unknown member', JSON.stringify({ ...EMPTY_STATE, version: 3, more: 1 }), 'STATE_MALFORMED'],
+    ['an unknown member in version 2', JSON.stringify({ ...EMPTY_STATE, version: 2, more: 1 }), 'STATE_MALFORMED'],
+    ['a later version', JSON.stringify({ version: 4 }), 'STATE_UNSUPPORTED'],
+  ])('throws for %s', async (_name, text, code) => {
+    await expect(parseDeviceState(text)).rejects.toThrowCode(code, 'InputError');
   });
 
-  it('reports the path of a malformed key', () => {
+  it('reports the path of a malformed key', async () => {
     const text = encodeDeviceState(full).replace(secretText, `${secretText.slice(0, -2)}!!`);
-    expect(() => parseDeviceState(text)).toThrow('device state is malformed at "owners.0.seed"');
+    await expect(parseDeviceState(text)).rejects.toThrow('device state is malformed at "owners.0.seed"');
   });
 });
 
@@ -97,6 +105,14 @@ describe('when a state is changed', () => {
     const next = changeState({ store }, () => full);
     await expect(failing).rejects.toThrow('no');
     expect(await next).toBe(full);
+  });
+
+  it('leaves a state of a later version as it is, even for an import that replaces', async () => {
+    const later = JSON.stringify({ version: 4 });
+    const store = memoryStore(later);
+    const exported = await exportPlainState({ store: memoryStore(encodeDeviceState(full)) });
+    await expect(importState({ store }, exported, { replace: true })).rejects.toThrowCode('STATE_UNSUPPORTED');
+    expect(await store.load()).toBe(later);
   });
 
   it('replaces a matching entry in place, and otherwise adds it', () => {
@@ -132,7 +148,7 @@ describe('when a state is exported', () => {
     expect(await store.load()).toBe(encodeDeviceState(full));
   });
 
-  it("opens an earlier release's export, whose key covers those characters", async () => {
+  it('opens an export whose key covers those characters', async () => {
     const [pasted, salt] = [`\u200b${passphrase} `, systemRng.bytes(16)];
     const key = await argon2id(utf8(pasted), salt, { ...KDF_FLOOR, outputBytes: 32 });
     const sealed = sealAead(key, padPadme(utf8(encodeDeviceState(full))), utf8('wardkeep/1/device-state'), systemRng);

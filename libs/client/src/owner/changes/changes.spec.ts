@@ -9,7 +9,7 @@ import { join } from '../../federation/join.js';
 import { enrol } from '../enrol.js';
 import { nameExecutors } from '../name-executors.js';
 import { readPolicy } from '../read-policy.js';
-import { rotate } from '../rotate.js';
+import { commitRenewal } from './commit-renewal.js';
 import { changePolicyChecked, previewPolicyChange } from './checked-policy.js';
 import { previewRenewal, renew } from './renew.js';
 import type { ChangePreview } from './difference.js';
@@ -100,7 +100,7 @@ describe('when an owner changes a backup', () => {
     const request = { ...version(), backupId };
     const { consent } = await previewRenewal(device, request);
     const tablet = deviceOf(memoryStore((await device.store.load())!), nodes.transport);
-    await rotate(tablet, { ...request, secrets: [secret('note', 'under the oak')] });
+    await commitRenewal(tablet, { ...request, secrets: [secret('note', 'under the oak')] });
     await expect(renew(device, { ...request, consent })).rejects.toThrowCode('CHANGE_NOT_CONFIRMED');
     expect(lines(await previewRenewal(device, request))).toContain('unknown contents not-recorded');
   });

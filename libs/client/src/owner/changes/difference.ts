@@ -2,7 +2,7 @@
 
 /**
  * Why the device cannot compare.
- * - `not-recorded`: an earlier release or another device saved the old value.
+ * - `not-recorded`: this device has no record of the old value, as when another device saved it.
  * - `heirs-only`: the item has no memorable information, without which only seeds and keys can be compared.
  * - `other-memorable`: the request does not have the old version's memorable information.
  * - `used-up`, `unsupported`, `unavailable`: no rehearsal is left, a guardian lacks the feature, or too few took part.

@@ -12,7 +12,7 @@ import { nameVaultShares } from '../inspect-vault-shares.js';
 import { openOwnBackup } from '../owner-statement.js';
 import { readPlan } from '../read-policy.js';
 import { rehearseWith } from '../rehearse.js';
-import { inheritedSettings, rotate, type RotateRequest } from '../rotate.js';
+import { commitRenewal, inheritedSettings, type NewVersionRequest } from './commit-renewal.js';
 import { testSecretPhrase } from '../test-secret-phrase.js';
 import { comparePolicies } from './compare-policies.js';
 import { compareSecrets } from './compare-secrets.js';
@@ -22,7 +22,7 @@ import type { ChangePreview, Difference, UnknownReason } from './difference.js';
 import { renewedLabel } from './renewed-label.js';
 
 /** Input to {@link previewRenewal} and {@link renew}. */
-export interface RenewRequest extends RotateRequest {
+export interface RenewRequest extends NewVersionRequest {
   /** The owner means to replace her memorable information, so it is not rehearsed. */
   readonly isNewMemorable?: boolean | undefined;
 }
@@ -70,7 +70,7 @@ export async function renew(
   const renewal = await prepareRenewal(context, request);
   if (consent === undefined ? needsConsent(await compareRenewal(context, renewal)) : consent !== renewal.consent)
     throw notConfirmed();
-  return rotate(context, renewal.request);
+  return commitRenewal(context, renewal.request);
 }
 
 type Renewal = Awaited<ReturnType<typeof prepareRenewal>>;

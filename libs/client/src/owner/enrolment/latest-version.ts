@@ -36,8 +36,6 @@ interface CommittedVersion {
 /** The guardians' view of a backup, which may be newer than this device's. */
 interface LatestVersion {
   readonly numbers: VersionNumbers;
-  /** The policy statement of the newest committed version, or of a staged one if none was ever committed; null unless t agree. */
-  readonly policy: string | null;
   /** The newest committed version; null unless t guardians agree on it. */
   readonly committed: CommittedVersion | null;
   /** The highest policy number of any committed version, void ones included. */
@@ -56,7 +54,7 @@ interface VersionReport
  * Asks the guardians for the latest version and policy of a backup. Only values that t guardians agree on count, so
  * Byzantine guardians can neither inflate the numbers nor loosen the policy.
  *
- * @returns the numbers for the next version, and the latest policy; null unless t guardians know the backup
+ * @returns the numbers for the next version, and the newest committed one; null unless t guardians know the backup
  */
 export async function fetchLatestVersion(
   context: ClientContext,
@@ -105,7 +103,6 @@ function latestIn({ ok, size }: Awaited<ReturnType<typeof askAll>>, backupId: Ba
   return {
     numbers: { origin, backupVersion: highest('backupVersion') + 1, policyNumber: highest('policyNumber') + 1 },
     committedPolicyNumber: highest('committedPolicyNumber'),
-    policy: agreedOn((value) => value.policy ?? '')?.policy ?? null,
     committed: agreedOn((value) => JSON.stringify(value.committed))?.committed ?? null,
     reported: reports.flatMap(({ value }) => value.committed ?? []),
     choice: openChoiceOf(
@@ -161,7 +158,7 @@ async function askAll(context: ClientContext, federation: JoinedFederation, owne
         (text) => text.includes('"type":"policy"') && text.includes(backupId),
       );
       const newest = policies
-        .map((text) => ({ ...parseEnvelopeOf(text, 'policy').body, text }))
+        .map((text) => parseEnvelopeOf(text, 'policy').body)
         .filter((policy) => policy.backupId === backupId)
         .toSorted((a, b) => b.number - a.number)[0];
       const manifests = response.statements.filter(
@@ -181,7 +178,6 @@ async function askAll(context: ClientContext, federation: JoinedFederation, owne
         backupVersion: Math.max(...versions),
         policyNumber: Math.max(newest.number, ...voided),
         committedPolicyNumber: Math.max(committed === null ? 0 : policyNumberOf(committed), ...voided),
-        policy: committed?.policy ?? newest.text,
         committed,
         recovered: response.recovered,
       };

@@ -46,7 +46,7 @@ async function leave(label: string, names: string[], conditions: Partial<Inherit
   const inheritance = { phrase: PHRASE, policy: { ...DEFAULT_INHERITANCE, ...conditions, executors } };
   return enrol(label, { inheritance, plan: { ...EMPTY_PLAN, executors: told }, mail: 'anna@example.org' });
 }
-async function renew(request: client.RotateRequest) {
+async function renew(request: client.NewVersionRequest) {
   const { consent } = await client.previewRenewal(device, request);
   await client.renew(device, { ...request, consent });
 }
@@ -162,7 +162,7 @@ describe('a change of name', () => {
     await client.startNameChange(device, { identity: MARRIED });
     await renew({ ...itemOf('savings'), backupId: savings });
     const cutOff = deviceOf(device.store, nodes.transport, drop(PUBLIC_API.commit.path));
-    await expect(client.rotate(cutOff, { ...itemOf('seed', MARRIED), backupId: seed })).rejects.toThrowCode(
+    await expect(client.commitRenewal(cutOff, { ...itemOf('seed', MARRIED), backupId: seed })).rejects.toThrowCode(
       'TOO_FEW_GUARDIANS',
     );
     expect(await remaining()).toEqual([['seed', 'savings']]);

@@ -57,7 +57,7 @@ describe('compareInvites', () => {
   const compare = (held: string[], given: string[]) => compareInvites(checksOf(held), ID, walletWith(given));
 
   it('derives the frozen summary, which devices have stored', () => {
-    expect(checksOf([of(ALL, secret), other]).keyedCheck).toBe('qWI0v0DU-_M');
+    expect(checksOf([of(ALL, secret), other]).inviteSummary).toBe('qWI0v0DU-_M');
   });
 
   it.each<[string, string[], string[], string[] | null, string]>([
@@ -70,10 +70,10 @@ describe('compareInvites', () => {
     ['a lost federation', [of([0]), other], apart(), null, 'federation'],
     ['a lost secret', [of([0], secret)], apart(), null, 'federation'],
     ['another secret', [of([0], secret)], [of([0], { secret: 'heron' })], null, 'federation'],
-  ])('recognises %s, also in the state of an earlier release', (_, held, given, added, loses) => {
+  ])('recognises %s, also if the stored value is no summary', (_, held, given, added, loses) => {
     expect(compare(held, given)).toEqual({ added, loses });
-    const released = { check: checkOf(held), keyedCheck: '7vwV4ABpkLM' };
-    expect(compareInvites(released, ID, walletWith(given))).toEqual({ added, loses });
+    const stored = { check: checkOf(held), inviteSummary: '7vwV4ABpkLM' };
+    expect(compareInvites(stored, ID, walletWith(given))).toEqual({ added, loses });
   });
 
   it.each<[string, string[], string[], string[] | null, string]>([

@@ -1,0 +1,81 @@
+/** Enrols the version that replaces a backup. */
+import { cryptoReady } from '@wardkeep/crypto/internal';
+import { parseEnvelopeOf, withOwnerContact, type BackupId, type Plan } from '@wardkeep/protocol/internal';
+import { InputError, openFederation, readState, type ClientContext, type StoredBackup } from '../../core/index.js';
+import { requireChosen } from '../health/open-choice.js';
+import { requireNotTakenOver } from '../health/standing.js';
+import { enrolVersion, type EnrolRequest } from '../enrol.js';
+import { fetchBackupReport, withNewest } from '../enrolment/latest-version.js';
+import { isSameBackup, nextNumbers } from '../enrolment/seal-version.js';
+import type { EnrolmentResult } from '../enrolment/stage-and-commit.js';
+import { type DeviceOwnerKey, getOwnerKey } from '../owner-key.js';
+import { readPlan } from '../read-policy.js';
+
+/** Input to {@link commitRenewal}. */
+export interface NewVersionRequest extends EnrolRequest {
+  readonly backupId: BackupId;
+}
+
+/**
+ * The step of `renew` that enrols the new version. It drops any secret that the request omits without asking, so the
+ * caller must have compared the two versions.
+ *
+ * @param request - an omitted label, policy, plan or warning address is kept, even if another device of the owner set
+ *   it
+ * @param source - where omitted settings come from; `stored` saves a round of requests right after a recovery
+ * @throws InputError NOT_ENROLLED unless this device has the backup or a pending version of it
+ * @throws InputError VAULT_SHARE_REPLACED, CONDITIONS_UNCONFIRMED
+ * @throws as `enrol`
+ */
+export async function commitRenewal(
+  context: ClientContext,
+  request: NewVersionRequest,
+  source: 'newest' | 'stored' = 'newest',
+): Promise<EnrolmentResult> {
+  await cryptoReady();
+  const federation = await openFederation(context, request.federationId);
+  const state = await readState(context);
+  const { federationId } = federation;
+  const { backupId } = request;
+  const numbers = nextNumbers(state, federation, backupId);
+  if (numbers === null) throw new InputError('NOT_ENROLLED', 'this device knows no such backup');
+  const known = state.backups.find((backup) => isSameBackup(backup, { federationId, backupId }));
+  const key = known === undefined ? null : getOwnerKey(state, known);
+  const report = known && key && source === 'newest' ? await fetchBackupReport(context, federation, key, known) : null;
+  if (report !== null) requireNotTakenOver(report.standing);
+  const latest = report?.latest ?? null;
+  const newest = known && withNewest(known, latest);
+  const kept = newest === undefined ? {} : await inheritedSettings(newest, key, request);
+  const filled = { ...request, ...kept, label: request.label ?? known?.label };
+  const paths = { recovery: filled.policy, inheritance: filled.inheritance?.policy };
+  if (report && newest) requireChosen(report, newest, paths, federation.config.size);
+  return enrolVersion(context, filled, { ...numbers, replacedPolicy: newest?.policy });
+}
+
+/** A new contact text changes only that part of the previous plan. */
+function planFor({ plan, contact }: NewVersionRequest, previous: Plan | null): Plan | undefined {
+  if (plan !== undefined || previous === null) return plan;
+  return contact === undefined ? previous : withOwnerContact(previous, { contact });
+}
+
+/** Keeps the policy, plan and inheritance path that the request omits. An executor phrase must be given again. */
+export async function inheritedSettings(
+  known: StoredBackup,
+  owner: DeviceOwnerKey | null,
+  request: NewVersionRequest,
+): Promise<Pick<NewVersionRequest, 'policy' | 'plan' | 'inheritance'>> {
+  const { body } = parseEnvelopeOf(known.policy, 'policy');
+  const plan = planFor(request, owner === null ? null : await readPlan(known, owner));
+  const { inheritance } = parseEnvelopeOf(known.manifest, 'manifest').body.header.paths;
+  if (inheritance?.unlock === 'phrase' && request.inheritance === undefined)
+    throw new InputError(
+      'INPUT_INVALID',
+      'this backup has a phrase for heirs: give the phrase again, or remove the inheritance path',
+    );
+  const left = inheritance === undefined ? undefined : { phrase: null, policy: body.paths.inheritance };
+  return {
+    policy: request.policy ?? body.paths.recovery,
+    plan,
+    inheritance: request.inheritance === undefined ? left : request.inheritance,
+  };
+}
