@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import {
+  changeState,
   clientContext,
   exportState,
   importState,
@@ -23,15 +24,22 @@ interface Vector {
   readonly plain: string;
 }
 
-const vector = JSON.parse(readFileSync(join(ROOT, 'test/vectors/wardkeep/device-state.json'), 'utf8')) as Vector;
+const read = (name: string): unknown =>
+  JSON.parse(readFileSync(join(ROOT, `test/vectors/wardkeep/${name}.json`), 'utf8'));
+const first = read('device-state') as Vector;
+/** The same state in version 3, and further ones that together have every member which that version added. */
+const third = read('device-state-3') as Vector & { readonly states: Record<string, string> };
 const imported = async (text: string, passphrase?: string): Promise<DeviceStore> => {
   const store = memoryStore();
   await importState({ store }, text, passphrase === undefined ? {} : { passphrase });
   return store;
 };
 
-/** A device state that an earlier version has stored or exported must be readable for ever. */
-describe('when a device state of version 1 is read', () => {
+/** A device state that was stored or exported must be readable for ever. */
+describe.each([
+  [1, first],
+  [3, third],
+])('when a device state of version %i is read', (_version, vector) => {
   it('reads the stored state', async () => {
     const state = await readState({ store: memoryStore(vector.stored) });
     expect([state.federations.length, state.owners.length]).toEqual([1, 1]);
@@ -45,12 +53,18 @@ describe('when a device state of version 1 is read', () => {
   });
 
   it('imports what was exported, with and without a passphrase', async () => {
-    expect(await (await imported(vector.sealed, vector.passphrase)).load()).toBe(vector.stored);
-    expect(await (await imported(vector.plain)).load()).toBe(vector.stored);
+    expect(await (await imported(vector.sealed, vector.passphrase)).load()).toBe(third.stored);
+    expect(await (await imported(vector.plain)).load()).toBe(third.stored);
   });
 
-  it('exports to the same text', async () => {
+  it('exports to the frozen text of version 3', async () => {
     const context = { store: memoryStore(vector.stored), rng: seededRng('device-state') };
-    expect(await exportState(context, vector.passphrase)).toBe(vector.sealed);
+    expect(await exportState(context, vector.passphrase)).toBe(third.sealed);
   });
+});
+
+it.each(Object.entries(third.states))('writes the state "%s" of version 3 as it was read', async (_name, stored) => {
+  const store = memoryStore(stored);
+  await changeState({ store }, (state) => state);
+  expect(await store.load()).toBe(stored);
 });

@@ -2,14 +2,17 @@
 import { importState, memoryStore } from '@wardkeep/client/internal';
 import { encodeBase64url, utf8 } from '@wardkeep/crypto/internal';
 import { z } from 'zod';
-import { encodeDeviceState, parseDeviceState } from '../../../libs/client/src/core/state/device-state.js';
 import { frozen } from '../samples.js';
 import { type FuzzTarget, textParser } from '../target.js';
 
 const PLAIN = 'wardkeep-state-plain:1:';
 const { stored } = frozen('device-state', z.object({ stored: z.string() }));
+const scenes = z.object({ states: z.object({ recovered: z.string(), unconfirmedTakeOver: z.string() }) });
+const RECOVERIES = ['device-states-to-migrate', 'device-state-3'].flatMap((name) =>
+  Object.values(frozen(name, scenes).states),
+);
 const EMPTY = JSON.stringify({ version: 1, federations: [], owners: [], backups: [], enrolments: [], claims: [] });
-const STATES = [stored, encodeDeviceState(parseDeviceState(stored)), EMPTY];
+const STATES = [stored, ...RECOVERIES, EMPTY];
 
 /** Without a passphrase, an encrypted key file is rejected before Argon2id runs. */
 const readKeyFile = (text: string): unknown => importState({ store: memoryStore() }, text);
