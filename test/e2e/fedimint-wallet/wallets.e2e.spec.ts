@@ -133,10 +133,10 @@ describe('protectWallet', () => {
     });
   });
 
-  it("takes another guardian's invite for the same federation, also in the state of an earlier release", async () => {
+  it("takes another guardian's invite for the same federation, once the device has a valid summary", async () => {
     const { device } = await protect({ wallet: naming([0]) });
     await changeState(device, (state) => {
-      state.backups[0]!.contents!.secrets![0]!.keyedCheck = '7vwV4ABpkLM';
+      state.backups[0]!.contents!.secrets![0]!.inviteSummary = '7vwV4ABpkLM';
       return state;
     });
     await fails(protectWallet(device, { wallet: naming([1]), memorable }), 'INVITES_DROPPED');
