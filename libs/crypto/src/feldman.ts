@@ -4,7 +4,6 @@
  * constant term first. With a blinding polynomial they are Pedersen commitments a·B + b·H, which hide the secret even
  * from someone who can compute logarithms.
  */
-import { isHosted } from '#steps';
 import { inSteps } from '#steps';
 import { equalBytes } from './bytes.js';
 import { CryptoError } from './errors.js';
@@ -22,7 +21,7 @@ import {
 } from './group.js';
 import { requireIndexes, weightsAtZero, type Weights } from './lagrange.js';
 import { pedersenGenerator } from './pedersen-generator.js';
-import { addPublic, decodePublic, encodePublic, requireNonIdentity, sumMultiples } from './public-points/point.js';
+import { evaluatePoints, sumMultiples } from './public-sums.js';
 import type { Rng } from './rng.js';
 
 export interface ScalarSharing {
@@ -101,24 +100,9 @@ export function commitScalar(value: ScalarBytes, blinding?: ScalarBytes): PointB
  * @throws CryptoError INDEX_INVALID, PARAMETER_INVALID, POINT_IDENTITY
  */
 export function commitmentAt(commitments: readonly PointBytes[], index: number): PointBytes {
-  return commitmentsAt(commitments)(index);
-}
-
-/** {@link commitmentAt} for several indexes. It decodes the commitments only once, which is most of the cost. */
-export function commitmentsAt(commitments: readonly PointBytes[]): (index: number) => PointBytes {
-  const isNative = isHosted('ristrettoMultiply') && isHosted('ristrettoAdd');
-  const points = isNative ? [] : commitments.map(decodePublic);
-  return (index) => {
-    requireIndexes([index]);
-    if (commitments.length === 0) throw new CryptoError('PARAMETER_INVALID', 'commitments must not be empty');
-    const factors = [BigInt(index)];
-    // Horner's rule. Earlier releases reject the identity at every step, and all guardians must reach one verdict.
-    if (isNative)
-      return commitments.reduceRight((sum, point) => addPoints(multiplyPoint(scalarFromNumber(index), sum), point));
-    return encodePublic(
-      points.reduceRight((sum, point) => requireNonIdentity(addPublic(sumMultiples(factors, [sum]), point))),
-    );
-  };
+  requireIndexes([index]);
+  if (commitments.length === 0) throw new CryptoError('PARAMETER_INVALID', 'commitments must not be empty');
+  return evaluatePoints(commitments, index);
 }
 
 /**
@@ -180,7 +164,7 @@ export function combineCommitments(
 
 /** Σ λᵢ · pointᵢ, as integer multiples, which are usually small, divided by their common denominator. */
 function combinePoints({ numerators, denominator, reciprocal }: Weights, points: readonly PointBytes[]): PointBytes {
-  const sum = encodePublic(sumMultiples(numerators, points.map(decodePublic)));
+  const sum = sumMultiples(numerators, points);
   return denominator === 1n ? sum : multiplyPoint(reciprocal, sum);
 }
 

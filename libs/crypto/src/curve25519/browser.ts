@@ -3,8 +3,9 @@
  * BigInt arithmetic is not constant time, so microsecond timing of the page could leak scalars. Those are used for one
  * operation only. Servers, which use long-lived keys on request, never run this code.
  */
-import { costly } from '#steps';
+import { costly, isHosted } from '#steps';
 import { ristretto255, x25519 } from '@noble/curves/ed25519.js';
+import { bytesToNumberLE } from '@noble/curves/utils.js';
 import type { Bytes } from '../bytes.js';
 import type { Curve25519 } from './types.js';
 
@@ -16,6 +17,7 @@ export const curve25519: Curve25519 = Object.freeze({
   async prepare() {
     // Nothing to compile.
   },
+  isNative: () => isHosted('ristrettoMultiply') && isHosted('ristrettoAdd'),
   isPoint: costly((bytes: Uint8Array) => {
     try {
       Point.fromBytes(bytes);
@@ -24,7 +26,7 @@ export const curve25519: Curve25519 = Object.freeze({
       return false;
     }
   }, 'ristrettoIsPoint'),
-  reduce: (wide: Uint8Array) => Fn.toBytes(Fn.create(littleEndian(wide))) as Bytes,
+  reduce: (wide: Uint8Array) => Fn.toBytes(Fn.create(bytesToNumberLE(wide))) as Bytes,
   addScalars: (a: Uint8Array, b: Uint8Array) => encode(Fn.add(decode(a), decode(b))),
   subtractScalars: (a: Uint8Array, b: Uint8Array) => encode(Fn.sub(decode(a), decode(b))),
   multiplyScalars: (a: Uint8Array, b: Uint8Array) => encode(Fn.mul(decode(a), decode(b))),
@@ -53,9 +55,3 @@ function multiply(point: InstanceType<typeof Point>, scalar: Uint8Array): Bytes 
 
 const decode = (scalar: Uint8Array): bigint => Fn.fromBytes(scalar);
 const encode = (scalar: bigint): Bytes => Fn.toBytes(scalar) as Bytes;
-
-function littleEndian(bytes: Uint8Array): bigint {
-  let value = 0n;
-  for (let i = bytes.length - 1; i >= 0; i--) value = (value << 8n) | BigInt(bytes[i] ?? 0);
-  return value;
-}

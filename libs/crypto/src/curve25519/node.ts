@@ -10,6 +10,7 @@ export const curve25519: Curve25519 = Object.freeze({
   async prepare() {
     await sodium.ready;
   },
+  isNative: () => true,
   isPoint: (bytes: Uint8Array) => sodium.crypto_core_ristretto255_is_valid_point(bytes),
   reduce: (wide: Uint8Array) => own(sodium.crypto_core_ristretto255_scalar_reduce(wide)),
   addScalars: (a: Uint8Array, b: Uint8Array) => own(sodium.crypto_core_ristretto255_scalar_add(a, b)),

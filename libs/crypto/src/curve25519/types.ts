@@ -5,6 +5,8 @@ import type { Bytes } from '../bytes.js';
 export interface Curve25519 {
   /** Resolves once the functions can be called. */
   prepare(): Promise<void>;
+  /** Whether compiled code adds and multiplies points, and not JavaScript. */
+  isNative(): boolean;
   /** @returns whether 32 bytes are a canonical encoding; unspecified for the identity */
   isPoint(bytes: Uint8Array): boolean;
   /** @returns 64 bytes, little endian, modulo the order */

@@ -1,6 +1,6 @@
 /** The recipient's side of verifiable secret redistribution: checks an untrusted dealing (docs/protocol/reshare.md). */
 import {
-  commitmentsAt,
+  commitmentAt,
   CryptoError,
   decodeBase64url,
   equalBytes,
@@ -81,15 +81,6 @@ export async function verifyDealing(
   return { dealer, backups: new Map(read), parcels: new Map(digests) } as unknown as VerifiedDealing;
 }
 
-/** Every dealing of a backup is checked against the same old commitments. They stay decoded while their batch lives. */
-const oldShares = new WeakMap<readonly PointBytes[], (dealer: number) => PointBytes>();
-
-function oldShareOf(commitments: readonly PointBytes[], dealer: number): PointBytes {
-  const shareOf = oldShares.get(commitments) ?? commitmentsAt(commitments);
-  oldShares.set(commitments, shareOf);
-  return shareOf(dealer);
-}
-
 type DealtPaths = DealingContent['backups'][number]['paths'];
 
 function readCommitments(
@@ -105,7 +96,7 @@ function readCommitments(
     if (texts.length !== threshold)
       throw new ProtocolError('COMMITMENT_MISMATCH', `a polynomial must have ${threshold} commitments`);
     const commitments = texts.map((text) => parsePoint(decodeBase64url(text)));
-    if (!equalBytes(requireEntry(commitments[0]), oldShareOf(before, dealer)))
+    if (!equalBytes(requireEntry(commitments[0]), commitmentAt(before, dealer)))
       throw new ProtocolError('COMMITMENT_MISMATCH', "constant term must be the dealer's own share");
     return commitments;
   };
