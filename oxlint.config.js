@@ -11,8 +11,6 @@ const PORTABLE = [
 ];
 const NODE_ONLY = [
   'libs/ui/src/testing/**',
-  'libs/crypto/src/ed25519/node.ts',
-  'libs/crypto/src/ed25519/openssl.ts',
   'libs/crypto/src/sodium/node.ts',
   'libs/crypto/src/argon2id/node.ts',
   'libs/crypto/src/sha2/node.ts',

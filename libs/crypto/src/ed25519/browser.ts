@@ -2,6 +2,7 @@
 import { costly } from '#steps';
 import { mulAddUnsafe } from '@noble/curves/abstract/curve.js';
 import { ed25519 } from '@noble/curves/ed25519.js';
+import { bytesToNumberLE } from '@noble/curves/utils.js';
 import { equalBytes, requireLength, type Bytes } from '../bytes.js';
 import { sha512 } from '../hash.js';
 import { drawBytes, type Rng } from '../rng.js';
@@ -65,7 +66,7 @@ const satisfiesEquation = costly((publicKey: Uint8Array, message: Uint8Array, si
   if (a === null) return false;
   const r = signature.subarray(0, KEY_BYTES);
   const s = Point.Fn.fromBytes(signature.subarray(KEY_BYTES));
-  const k = Point.Fn.create(littleEndian(sha512(r, publicKey, message)));
+  const k = Point.Fn.create(bytesToNumberLE(sha512(r, publicKey, message)));
   // One joint multiplication needs no table of multiples of B, which a node would have to build and keep.
   return equalBytes(mulAddUnsafe(Point, [Point.BASE, a.negate()], [s, k]).toBytes(), r);
 }, 'ed25519Verify');
@@ -77,10 +78,4 @@ function findPoint(encoded: Uint8Array): InstanceType<typeof Point> | null {
   } catch {
     return null;
   }
-}
-
-function littleEndian(bytes: Uint8Array): bigint {
-  let value = 0n;
-  for (let i = bytes.length - 1; i >= 0; i--) value = (value << 8n) | BigInt(bytes[i] ?? 0);
-  return value;
 }

@@ -5,14 +5,12 @@ import { systemRng } from '../rng.js';
 import { coded } from '../testing/coded.js';
 import * as browser from './browser.js';
 import * as node from './node.js';
-import { opensslSigner, opensslVerify } from './openssl.js';
 
 const message = utf8('message');
 
 function agreedVerdict(publicKey: Uint8Array, signed: Uint8Array, signature: Uint8Array): boolean {
   const verdict = node.verifyEd25519(publicKey, signed, signature);
   expect(browser.verifyEd25519(publicKey, signed, signature)).toBe(verdict);
-  expect(node.verifyWith(null, publicKey, signed, signature)).toBe(verdict);
   return verdict;
 }
 
@@ -28,8 +26,6 @@ describe.each([
     const seed = key.seed();
     expect(node.signingKeyPairFromSeed(seed.reveal()).sign(message)).toEqual(signature);
     expect(browser.signingKeyPairFromSeed(seed.reveal()).publicKey).toEqual(key.publicKey);
-    const fallback = opensslSigner(seed.reveal());
-    expect([fallback.publicKey, fallback.sign(message)]).toEqual([key.publicKey, signature]);
     seed.wipe();
     expect(key.sign(message)).toEqual(signature);
   });
@@ -51,16 +47,5 @@ describe('Ed25519 inputs', () => {
     const key = node.signingKeyPairFromSeed(inside(systemRng.bytes(32)));
     for (const signed of [new Uint8Array(), inside(message)])
       expect(agreedVerdict(inside(key.publicKey), signed, inside(key.sign(signed)))).toBe(true);
-  });
-
-  it('verifies with OpenSSL after its key cache overflows', () => {
-    const first = node.generateSigningKeyPair(systemRng);
-    const signature = first.sign(message);
-    for (let i = 0; i < 1100; i++) {
-      const publicKey = new Uint8Array(32).fill(1);
-      publicKey.set([i & 255, i >> 8, 9], 3);
-      opensslVerify(publicKey, message, signature);
-    }
-    expect(opensslVerify(first.publicKey, message, signature)).toBe(true);
   });
 });

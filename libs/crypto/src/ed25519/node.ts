@@ -1,41 +1,29 @@
-/** Ed25519 (RFC 8032) for Node.js: native libsodium where it is available, and otherwise OpenSSL. */
+/** Ed25519 (RFC 8032) for Node.js, by native libsodium. A platform without that addon uses the browsers' code. */
 import { equalBytes, requireLength, type Bytes } from '../bytes.js';
 import { sha512 } from '../hash.js';
 import { drawBytes, type Rng } from '../rng.js';
 import { SecretBytes } from '../secret-bytes.js';
 import { findSodium, type NativeSodium } from '../sodium/node.js';
-import { verifyEd25519 as verifyPortably } from './browser.js';
-import { opensslSigner, opensslVerify } from './openssl.js';
+import * as portable from './browser.js';
 import { hasSmallOrder, isStrictlyEncoded } from './strict.js';
 import { KEY_BYTES, type SigningKey } from './types.js';
 
-function sodiumSigner(sodium: NativeSodium, seed: Uint8Array): Omit<SigningKey, 'seed'> {
-  const [publicKey, secretKey] = [new Uint8Array(KEY_BYTES), new Uint8Array(2 * KEY_BYTES)];
-  sodium.crypto_sign_seed_keypair(publicKey, secretKey, seed);
-  return {
-    publicKey,
-    sign(message) {
-      const signature = new Uint8Array(2 * KEY_BYTES);
-      sodium.crypto_sign_detached(signature, message, secretKey);
-      return signature;
-    },
-  };
-}
-
-class NodeSigningKey implements SigningKey {
-  readonly publicKey: Bytes;
-  readonly #signer: Omit<SigningKey, 'seed'>;
+class SodiumSigningKey implements SigningKey {
+  readonly publicKey = new Uint8Array(KEY_BYTES);
+  readonly #secretKey = new Uint8Array(2 * KEY_BYTES);
+  readonly #sodium: NativeSodium;
   readonly #seed: SecretBytes;
 
-  constructor(seed: Uint8Array) {
-    const sodium = findSodium();
-    this.#signer = sodium === null ? opensslSigner(seed) : sodiumSigner(sodium, seed);
-    this.publicKey = this.#signer.publicKey;
+  constructor(sodium: NativeSodium, seed: Uint8Array) {
+    sodium.crypto_sign_seed_keypair(this.publicKey, this.#secretKey, seed);
+    this.#sodium = sodium;
     this.#seed = SecretBytes.from(seed);
   }
 
   sign(message: Uint8Array): Bytes {
-    return this.#signer.sign(message);
+    const signature = new Uint8Array(2 * KEY_BYTES);
+    this.#sodium.crypto_sign_detached(signature, message, this.#secretKey);
+    return signature;
   }
 
   seed(): SecretBytes {
@@ -50,13 +38,14 @@ class NodeSigningKey implements SigningKey {
  */
 export function signingKeyPairFromSeed(seed: Uint8Array): SigningKey {
   requireLength(seed, KEY_BYTES, 'ed25519 seed');
-  return new NodeSigningKey(seed);
+  const sodium = findSodium();
+  return sodium === null ? portable.signingKeyPairFromSeed(seed) : new SodiumSigningKey(sodium, seed);
 }
 
 export function generateSigningKeyPair(rng: Rng): SigningKey {
   const seed = drawBytes(rng, KEY_BYTES);
   try {
-    return new NodeSigningKey(seed);
+    return signingKeyPairFromSeed(seed);
   } finally {
     seed.fill(0);
   }
@@ -69,23 +58,12 @@ export function generateSigningKeyPair(rng: Rng): SigningKey {
  * @returns whether the signature is good; false, never an error, for malformed bytes
  */
 export function verifyEd25519(publicKey: Uint8Array, message: Uint8Array, signature: Uint8Array): boolean {
-  return verifyWith(findSodium(), publicKey, message, signature);
-}
-
-/** {@link verifyEd25519} with the given addon, or with null as on a platform that has none. */
-export function verifyWith(
-  sodium: NativeSodium | null,
-  publicKey: Uint8Array,
-  message: Uint8Array,
-  signature: Uint8Array,
-): boolean {
+  const sodium = findSodium();
+  if (sodium === null) return portable.verifyEd25519(publicKey, message, signature);
   if (!isStrictlyEncoded(publicKey, signature)) return false;
-  // Our rule (docs/adr/cryptography.md) accepts an R of small order that satisfies the equation. libsodium and Node.js 26 reject every such R.
-  if (hasSmallOrder(signature.subarray(0, KEY_BYTES))) {
-    if (sodium !== null && isForged(sodium, publicKey, message, signature)) return false;
-    return verifyPortably(publicKey, message, signature);
-  }
-  if (sodium === null) return opensslVerify(publicKey, message, signature);
+  // Our rule (docs/adr/cryptography.md) accepts an R of small order that satisfies the equation. libsodium rejects every such R.
+  if (hasSmallOrder(signature.subarray(0, KEY_BYTES)))
+    return !isForged(sodium, publicKey, message, signature) && portable.verifyEd25519(publicKey, message, signature);
   return sodium.crypto_sign_verify_detached(signature, message, publicKey);
 }
 

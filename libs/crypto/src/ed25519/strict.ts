@@ -2,7 +2,7 @@
  * Encoding checks for Ed25519 keys and signatures. Libraries disagree on signatures that no honest signer makes
  * (Chalkias, Garillot, Nikolaenko: "Taming the Many EdDSAs", 2020), which a malicious signer could use to split
  * verifiers. Both implementations therefore apply these checks, then the cofactorless equation of RFC 8032 §5.1.7 by
- * comparing encodings, as OpenSSL does. Deviation from the RFC: small-order public keys are rejected, because under
+ * comparing encodings, as libsodium does. Deviation from the RFC: small-order public keys are rejected, because under
  * them one signature fits many messages.
  */
 import { decodeHex } from '../bytes.js';
