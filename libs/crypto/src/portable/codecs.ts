@@ -1,6 +1,6 @@
 /**
  * Base64url and UTF-8 through an engine's built-in base64 (ECMAScript 2026), because an interpreter spends a quarter of
- * its remaining time in loops over characters. Our own codecs handle other engines, malformed input and all but ASCII.
+ * its remaining time in loops over characters. The codecs of `bytes.ts` handle other engines, malformed input and all but ASCII.
  */
 import * as own from '../bytes.js';
 
