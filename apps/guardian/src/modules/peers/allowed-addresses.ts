@@ -2,38 +2,7 @@ import { lookup as resolve, type LookupAddress } from 'node:dns';
 import { BlockList, isIP, type LookupFunction } from 'node:net';
 import { UNSET_NODE } from '@wardkeep/operator';
 import { isLoopback, type NodeConfig } from '../../platform/config/node-config.js';
-
-/** Ranges from the IANA special-purpose registries that are not globally reachable. */
-const SPECIAL = [
-  '0.0.0.0/8',
-  '10.0.0.0/8',
-  '100.64.0.0/10',
-  '127.0.0.0/8',
-  '169.254.0.0/16',
-  '172.16.0.0/12',
-  '192.0.0.0/24',
-  '192.0.2.0/24',
-  '192.88.99.0/24',
-  '192.168.0.0/16',
-  '198.18.0.0/15',
-  '198.51.100.0/24',
-  '203.0.113.0/24',
-  '224.0.0.0/4',
-  '240.0.0.0/4',
-  '::/96',
-  '64:ff9b::/96',
-  '64:ff9b:1::/48',
-  '100::/64',
-  '2001::/23',
-  '2001:db8::/32',
-  '2002::/16',
-  '3fff::/20',
-  '5f00::/16',
-  'fc00::/7',
-  'fe80::/10',
-  'fec0::/10',
-  'ff00::/8',
-];
+import { isPublicAddress } from '../../platform/http/ip-address.js';
 
 /** A host is, or resolves to, an address that this node must not connect to. */
 export class AddressForbiddenError extends Error {
@@ -45,7 +14,6 @@ export class AddressForbiddenError extends Error {
  * The check applies to the addresses that are actually connected to, which defeats DNS rebinding.
  */
 export class AllowedAddresses {
-  readonly #special = listOf(SPECIAL);
   readonly #named: BlockList;
 
   constructor(private readonly file: Pick<NodeConfig['file'], 'publicUrl' | 'guardianNetworks'>) {
@@ -82,7 +50,7 @@ export class AllowedAddresses {
 
   #isAllowed({ address, family }: LookupAddress): boolean {
     const type = family === 6 ? 'ipv6' : 'ipv4';
-    return this.#isLocal || this.#named.check(address, type) || !this.#special.check(address, type);
+    return this.#isLocal || this.#named.check(address, type) || isPublicAddress(address);
   }
 }
 

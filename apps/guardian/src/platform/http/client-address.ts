@@ -4,10 +4,10 @@ import type { IncomingMessage } from 'node:http';
 import { isIP } from 'node:net';
 import type { Request } from 'express';
 import { isLoopback } from '../config/node-config.js';
+import { findAddress, isIPv6 } from './ip-address.js';
 
 const PORT_AFTER_V4 = /^(\d{1,3}(?:\.\d{1,3}){3}):\d{1,5}$/;
 const BRACKETED = /^\[([^\]]*)\](?::\d{1,5})?$/;
-const GROUPS = 8;
 
 /**
  * Normalizes an address to its subscriber: an IPv4 address itself, or the /64 of an IPv6 address, since one subscriber
@@ -15,19 +15,11 @@ const GROUPS = 8;
  * text is not an address.
  */
 export function subscriberOf(text: string): string | null {
-  const [address = ''] = (PORT_AFTER_V4.exec(text)?.[1] ?? BRACKETED.exec(text)?.[1] ?? text).split('%');
-  const family = isIP(address);
-  if (family === 0) return null;
-  if (family === 4) return address;
-  const groups = groupsOf(address);
-  const [, , , , , fifth, high = 0, low = 0] = groups;
-  const isEmbedded = groups.slice(0, 5).every((group) => group === 0);
-  if (isEmbedded && fifth === 0xffff) return [high >> 8, high & 255, low >> 8, low & 255].join('.');
-  if (isEmbedded && fifth === 0 && high === 0 && low === 1) return '127.0.0.1';
-  return `${groups
-    .slice(0, 4)
-    .map((group) => group.toString(16))
-    .join(':')}::/64`;
+  const address = findAddress(PORT_AFTER_V4.exec(text)?.[1] ?? BRACKETED.exec(text)?.[1] ?? text);
+  if (address === null) return null;
+  if (!isIPv6(address)) return address.toString();
+  if (address.range() === 'loopback') return '127.0.0.1';
+  return `${address.toNormalizedString().split(':', 4).join(':')}::/64`;
 }
 
 /**
@@ -54,20 +46,4 @@ export function callerOf(request: Request): string {
 /** @returns The subscriber at the other end of a request's connection. */
 export function peerOf({ socket }: Pick<IncomingMessage, 'socket'>): string {
   return subscriberOf(socket.remoteAddress ?? '') ?? 'nobody';
-}
-
-/** Expands a valid IPv6 address into its eight groups. */
-function groupsOf(address: string): number[] {
-  const v4 = /(?:\d{1,3}\.){3}\d{1,3}$/.exec(address)?.[0];
-  const [a = 0, b = 0, c = 0, d = 0] = (v4 ?? '').split('.').map(Number);
-  const tail = v4 === undefined ? '' : `${((a << 8) | b).toString(16)}:${((c << 8) | d).toString(16)}`;
-  const [head = '', rest] = (v4 === undefined ? address : address.slice(0, -v4.length) + tail).split('::');
-  const parse = (part: string): number[] =>
-    part
-      .split(':')
-      .filter(Boolean)
-      .map((group) => Number.parseInt(group, 16));
-  const left = parse(head);
-  const right = parse(rest ?? '');
-  return [...left, ...Array<number>(GROUPS - left.length - right.length).fill(0), ...right];
 }
