@@ -1,21 +1,10 @@
+import { LRUCache } from 'lru-cache';
+
+type Defined = NonNullable<unknown>;
+export type LruCache<Key extends Defined, Value extends Defined> = LRUCache<Key, Value>;
+
 /** A cache that evicts its least recently used entry when it is full. */
-export class LruCache<T extends object> {
-  /** In order of use, because a Map keeps the order of insertion. */
-  private readonly entries = new Map<string, T>();
-
-  constructor(private readonly capacity: number) {}
-
-  get(key: string): T | undefined {
-    const value = this.entries.get(key);
-    return value === undefined ? undefined : this.set(key, value);
-  }
-
-  /** @returns the value */
-  set(key: string, value: T): T {
-    this.entries.delete(key);
-    this.entries.set(key, value);
-    const oldest = this.entries.size > this.capacity ? this.entries.keys().next().value : undefined;
-    if (oldest !== undefined) this.entries.delete(oldest);
-    return value;
-  }
+export function lruCache<Key extends Defined, Value extends Defined>(capacity: number): LruCache<Key, Value> {
+  // With the option `max`, the library would allocate the whole capacity at once.
+  return new LRUCache({ maxSize: capacity, sizeCalculation: () => 1 });
 }

@@ -1,5 +1,5 @@
 /** Verifies and merges the memberships that different nodes return. */
-import { LruCache } from '@wardkeep/crypto/internal';
+import { lruCache } from '@wardkeep/crypto/internal';
 import {
   membershipRecord,
   parseEnvelopeOf,
@@ -17,13 +17,18 @@ import { FederationSplitError } from './errors.js';
 import { hasForgottenKeyOf } from './forgotten-keys.js';
 
 /** A record has dozens of signatures, and honest nodes return identical records. Invalid records take no place. */
-const verified = new LruCache<Membership>(16);
+const verified = lruCache<string, Membership>(16);
 const verifying = new Map<string, Promise<Membership>>();
+
+function remember(key: string, membership: Membership): Membership {
+  verified.set(key, membership);
+  return membership;
+}
 
 /** Memoized `verifyMembership`, with the same errors. */
 export function verifiedMembership(record: MembershipRecord, federationId: FederationId): Membership {
   const key = JSON.stringify([federationId, record]);
-  return verified.get(key) ?? verified.set(key, verifyMembership(membershipRecord.parse(record), federationId));
+  return verified.get(key) ?? remember(key, verifyMembership(membershipRecord.parse(record), federationId));
 }
 
 /** As {@link verifiedMembership}, for a record that may be new. Concurrent calls share the work. */
@@ -37,7 +42,7 @@ export async function verifiedMembershipInSteps(
   const work = verifyMembershipInSteps(membershipRecord.parse(record), federationId);
   verifying.set(key, work);
   try {
-    return verified.set(key, await work);
+    return remember(key, await work);
   } finally {
     verifying.delete(key);
   }

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
-import { LruCache } from '@wardkeep/crypto/internal';
 import type { ContestedClaim } from '@wardkeep/operator';
 import type { ClaimantDetails, Membership, SignedBy } from '@wardkeep/protocol/internal';
+import { lruCache } from '@wardkeep/crypto/internal';
 import { Database } from '../../platform/database/index.js';
 import { ClaimNameRepository } from '../claims/claim-name.repository.js';
 import type { ClaimRow } from '../claims/claim.repository.js';
@@ -43,7 +43,7 @@ function actsAgainst(facts: KnownFacts, membership: Membership): Act[] {
 @Injectable()
 export class ContestedClaimsService {
   /** Each name costs an Argon2id run, and an open case is fetched again after every event. */
-  readonly #uncheckedTags = new LruCache<Uint8Array[]>(CACHED_CLAIMS);
+  readonly #uncheckedTags = lruCache<string, Uint8Array[]>(CACHED_CLAIMS);
 
   constructor(
     private readonly db: Database,
@@ -78,7 +78,8 @@ export class ContestedClaimsService {
     const cached = this.#uncheckedTags.get(claim.claim_id);
     if (cached !== undefined) return cached;
     const tags = (await this.identityCheck.findNames(details, claim))?.map((name) => name.lookup_tag) ?? [];
-    return this.#uncheckedTags.set(claim.claim_id, tags);
+    this.#uncheckedTags.set(claim.claim_id, tags);
+    return tags;
   }
 
   async #listUnindexed(details: ClaimantDetails | null): Promise<string[]> {

@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { lruCache } from '@wardkeep/crypto/internal';
 import { type BodyOf, encodeBodyWhole, problemResponse, type ResponseOf } from '@wardkeep/protocol/internal';
 import type { z } from 'zod';
 import {
@@ -41,7 +42,7 @@ interface NodeRoute {
 @Injectable()
 export class NodeClient {
   /** By URL list: the URL that responded last, which is tried first next time. */
-  readonly #preferred = new Map<string, string>();
+  readonly #preferred = lruCache<string, string>(256);
 
   constructor(private readonly transport: PeerTransport) {}
 
@@ -120,7 +121,6 @@ export class NodeClient {
 
   #prefer(urls: readonly string[], url: string): void {
     if (urls.length < 2) return;
-    if (this.#preferred.size > 256) this.#preferred.clear();
     this.#preferred.set(urls.join(' '), url);
   }
 }

@@ -1,4 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
+import { lruCache } from '@wardkeep/crypto/internal';
 import type { PeerStatement } from '@wardkeep/protocol/internal';
 import { LOG, type Log } from '../../platform/logging/logger.js';
 import { defineProblems } from '../../platform/problem/index.js';
@@ -46,7 +47,7 @@ interface QuorumRead {
  */
 @Injectable()
 export class QuorumReadService {
-  readonly #reads = new Map<string, QuorumRead>();
+  readonly #reads = lruCache<string, QuorumRead>(MAX_CACHED);
 
   constructor(
     private readonly federation: FederationService,
@@ -66,9 +67,6 @@ export class QuorumReadService {
     const fresh = this.findFresh(about);
     if (fresh !== null) return fresh;
     const key = keyOf(about);
-    this.#reads.delete(key);
-    const [oldest] = this.#reads.size >= MAX_CACHED ? this.#reads.keys() : [];
-    if (oldest !== undefined) this.#reads.delete(oldest);
     const read = { startedAt: performance.now(), done: this.#read(about) };
     this.#reads.set(key, read);
     try {

@@ -1,4 +1,4 @@
-import { CryptoError } from '@wardkeep/crypto/internal';
+import { CryptoError, lruCache } from '@wardkeep/crypto/internal';
 import { isProtocolError } from '@wardkeep/protocol/internal';
 import { ProblemError } from '../../platform/problem/index.js';
 
@@ -34,7 +34,7 @@ const MAX_COUNTED = 1000;
  * a reference. Any other rejection is final, and must not stall replication.
  */
 export class RejectionPolicy {
-  readonly #attempts = new Map<string, number>();
+  readonly #attempts = lruCache<string, number>(MAX_COUNTED);
 
   /** Whether to stop at this statement and retry later. */
   mustRetry(id: string, code: string): boolean {
@@ -43,7 +43,6 @@ export class RejectionPolicy {
     const attempts = (this.#attempts.get(id) ?? 0) + 1;
     // The count stays: a pull repeats its whole page, and would otherwise start over on this statement for each retry of a later one.
     if (attempts >= MAX_ATTEMPTS) return false;
-    if (this.#attempts.size >= MAX_COUNTED) this.#attempts.clear();
     this.#attempts.set(id, attempts);
     return true;
   }

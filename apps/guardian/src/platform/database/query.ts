@@ -13,6 +13,7 @@ import {
   SqliteIntrospector,
   SqliteQueryCompiler,
 } from 'kysely';
+import { lruCache } from '@wardkeep/crypto/internal';
 import type { RowOf, Shape } from './shape.js';
 import { type Row, type ShapeWithin, type TableName, TABLES, type Tables, type NewRow } from './tables.js';
 
@@ -138,14 +139,13 @@ function withPlaceholders(argument: unknown, next: () => Placeholder): unknown {
 export function precompile<A extends unknown[], O>(
   build: (...args: A) => Compilable<O>,
 ): (...args: A) => Compilable<O> {
-  const variants = new Map<string, CompiledQuery<O>>();
+  const variants = lruCache<string, CompiledQuery<O>>(MAX_VARIANTS);
   return (...args) => {
     const values: unknown[] = [];
     const structure = flatten(args, values);
     if (values.length > MAX_VALUES) return build(...args);
     let variant = variants.get(structure);
     if (variant === undefined) {
-      if (variants.size >= MAX_VARIANTS) variants.clear();
       let position = 0;
       variant = build(...withPlaceholders(args, () => new Placeholder(position++))).compile();
       variants.set(structure, variant);

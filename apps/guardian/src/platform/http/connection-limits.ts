@@ -1,5 +1,6 @@
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
+import { lruCache } from '@wardkeep/crypto/internal';
 import { isLoopback, NodeConfig } from '../config/node-config.js';
 import { peerOf } from './client-address.js';
 import { guardPipelining } from './pipelining.js';
@@ -19,16 +20,13 @@ const MAX_PEERS = 256;
  * so that clients that have finished do not shut out a veto. Other excess connections are closed unread.
  */
 export class ConnectionLimits {
-  readonly #peers = new Set<string>();
+  readonly #peers = lruCache<string, true>(MAX_PEERS);
 
   constructor(private readonly config: NodeConfig) {}
 
   /** Records a subscriber from which an authenticated peer request came. */
   rememberPeer(address: string): void {
-    this.#peers.delete(address);
-    this.#peers.add(address);
-    const [oldest] = this.#peers;
-    if (this.#peers.size > MAX_PEERS && oldest !== undefined) this.#peers.delete(oldest);
+    this.#peers.set(address, true);
   }
 
   /** Applies the limits to a network listener. */

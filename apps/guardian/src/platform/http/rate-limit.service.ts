@@ -1,5 +1,6 @@
 import { performance } from 'node:perf_hooks';
 import { Injectable } from '@nestjs/common';
+import { lruCache, type LruCache } from '@wardkeep/crypto/internal';
 import { isLoopback, NodeConfig } from '../config/node-config.js';
 import { problem } from '../problem/index.js';
 
@@ -43,7 +44,7 @@ type Allowance = { tokens: number; at: number };
 /** In-memory token buckets, one per address and bucket name. They refill by the monotonic clock. */
 @Injectable()
 export class RateLimitService {
-  readonly #buckets = new Map<string, Map<string, Allowance>>();
+  readonly #buckets = new Map<string, LruCache<string, Allowance>>();
 
   constructor(private readonly config: NodeConfig) {}
 
@@ -55,7 +56,7 @@ export class RateLimitService {
   take(bucket: string, address: string): void {
     const rate = this.#rateOf(bucket, address);
     const now = performance.now();
-    const allowances = this.#buckets.get(bucket) ?? new Map<string, Allowance>();
+    const allowances = this.#buckets.get(bucket) ?? lruCache<string, Allowance>(MAX_ENTRIES);
     this.#buckets.set(bucket, allowances);
     const last = allowances.get(address) ?? { tokens: rate.burst, at: now };
     const tokens = Math.min(rate.burst, last.tokens + ((now - last.at) * rate.perMinute) / 60_000);
@@ -63,11 +64,7 @@ export class RateLimitService {
       const retryAfter = Math.ceil(((1 - tokens) * 60) / rate.perMinute);
       throw problem('RATE_LIMITED', `too many requests, wait ${retryAfter} seconds`, { retryAfter });
     }
-    // Reinserted, so that the least recently used entry is evicted first.
-    allowances.delete(address);
     allowances.set(address, { tokens: tokens - 1, at: now });
-    const [oldest] = allowances.keys();
-    if (allowances.size > MAX_ENTRIES && oldest !== undefined) allowances.delete(oldest);
   }
 
   #rateOf(bucket: string, address: string): Rate {

@@ -1,4 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
+import { lruCache } from '@wardkeep/crypto/internal';
 import {
   CEREMONY_API,
   findPreflightFailures,
@@ -39,7 +40,7 @@ type Measured = {
 /** Checks connectivity and clocks between every pair of guardians in a proposed config. */
 @Injectable()
 export class PreflightService {
-  readonly #measured = new Map<string, Measured>();
+  readonly #measured = lruCache<string, Measured>(MAX_MEASURED);
 
   constructor(
     private readonly own: OwnCardService,
@@ -68,7 +69,6 @@ export class PreflightService {
     let measured = this.#measured.get(config.id);
     if (measured === undefined || (!measured.isRunning && Math.abs(now - measured.at) > measured.freshMs)) {
       measured = { at: now, freshMs: FAILURE_TTL_MS, isRunning: true, reached: this.#reachAll(config) };
-      if (this.#measured.size >= MAX_MEASURED) this.#measured.clear();
       this.#measured.set(config.id, measured);
     }
     let found: PeerProbeResult[];

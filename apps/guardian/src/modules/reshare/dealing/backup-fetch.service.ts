@@ -1,4 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
+import { lruCache } from '@wardkeep/crypto/internal';
 import type { BackupCopy, BackupId, KnownBackup, ReshareRecord, StatementId } from '@wardkeep/protocol/internal';
 import { Database } from '../../../platform/database/index.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
@@ -34,7 +35,7 @@ export class BackupFetchService {
   /** Versions that no guardian supplied at the last attempt, each with the id of its reshare. */
   readonly #missing = new Map<StatementId, string>();
   /** Verified copies not yet stored, by reshare and manifest. Each is reused and has about seven signatures. */
-  readonly #verified = new Map<string, VerifiedCopy>();
+  readonly #verified = lruCache<string, VerifiedCopy>(MAX_VERIFIED);
 
   constructor(
     private readonly db: Database,
@@ -156,8 +157,6 @@ export class BackupFetchService {
 
   #memoize({ id }: ReshareRecord, copy: VerifiedCopy): void {
     if (copy.copy.said.length > MAX_MEMOIZED_STATEMENTS) return;
-    const [oldest] = this.#verified.keys();
-    if (this.#verified.size >= MAX_VERIFIED && oldest !== undefined) this.#verified.delete(oldest);
     this.#verified.set(`${id}/${copy.manifest.id}`, copy);
   }
 

@@ -1,5 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { CryptoError } from '@wardkeep/crypto/internal';
+import { CryptoError, lruCache } from '@wardkeep/crypto/internal';
 import {
   type Batch,
   type BatchRecord,
@@ -46,7 +46,7 @@ type Known = ReadonlyMap<StatementId, KnownBackup>;
 @Injectable()
 export class BatchReaderService {
   /** Keyed by the identity of a batch's id list, which is stable for the lifetime of its record. */
-  readonly #cache = new Map<readonly StatementId[], Known>();
+  readonly #cache = lruCache<readonly StatementId[], Known>(MAX_CACHED);
 
   constructor(
     private readonly db: Database,
@@ -67,8 +67,6 @@ export class BatchReaderService {
     // An incomplete batch is not cached, because the missing backups may still arrive.
     if (known.size < manifestIds.length) return known;
     this.#cache.set(manifestIds, known);
-    const [oldest] = this.#cache.keys();
-    if (this.#cache.size > MAX_CACHED && oldest !== undefined) this.#cache.delete(oldest);
     return known;
   }
 

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { decodeBase64url } from '@wardkeep/crypto/internal';
+import { decodeBase64url, lruCache } from '@wardkeep/crypto/internal';
 import {
   type Batch,
   type BatchRecord,
@@ -35,7 +35,7 @@ const MAX_OPEN_BATCHES = 4;
 @Injectable()
 export class RecipientService {
   /** By batch, then by id of the dealing. */
-  readonly #open = new Map<string, Map<StatementId, SelectedDealing>>();
+  readonly #open = lruCache<string, Map<StatementId, SelectedDealing>>(MAX_OPEN_BATCHES);
 
   constructor(
     private readonly db: Database,
@@ -175,8 +175,6 @@ export class RecipientService {
   #cache(batch: Batch, id: StatementId, opened: SelectedDealing): void {
     const key = keyOf(batch);
     this.#open.set(key, (this.#open.get(key) ?? new Map<StatementId, SelectedDealing>()).set(id, opened));
-    const [oldest] = this.#open.keys();
-    if (this.#open.size > MAX_OPEN_BATCHES && oldest !== undefined) this.#open.delete(oldest);
   }
 }
 
