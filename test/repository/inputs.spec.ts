@@ -45,7 +45,7 @@ const NO_READERS = /^libs\/crypto\/|^libs\/\w+\/src\/index\.ts$|\/early-format\/
 
 /** By the headings of the page. */
 const KINDS: Readonly<Record<string, Kind>> = {
-  'Text in files': { marks: /['"]utf-?16/ },
+  'Text in files': { marks: /['"]utf-?16|\bgetBOMEncoding\b/ },
   'Settings in JSON': {
     marks: /\bcheckJsonFile\(|from 'json[c5]/,
     // Lists every fault of node.json, where a start stops at the first.

@@ -13,7 +13,7 @@ export async function readNewPassphrase(): Promise<string | null> {
   return bytes && parseNewPassphrase(parseNewSecretFile(bytes, 'passphrase'));
 }
 
-/** Earlier releases read the input as UTF-8 whatever its encoding, and their share files still open with it. */
+/** Also reads the input as UTF-8 whatever its encoding: some share files are encrypted under that reading of a Latin-1 or UTF-16 file. */
 export async function readPassphrase(): Promise<string[] | null> {
   const bytes = await readStandardInput();
   return bytes && [findText(bytes), bytes.toString('utf8')].filter((reading) => reading !== null);

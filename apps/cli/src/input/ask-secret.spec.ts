@@ -12,7 +12,7 @@ describe('when memorable information comes as markup', () => {
     });
   });
 
-  it('warns but accepts it for an existing backup, which an earlier release may have made with it', async () => {
+  it('warns but accepts it for an existing backup, which may have been made with it', async () => {
     const terminal = fakeTerminal(RTF);
     expect(await readMemorable('-', terminal, { isNew: false })).toBe(RTF);
     expect(terminal.said.err).toContain('save it as plain text');
@@ -58,6 +58,17 @@ describe('when a pipe has turned letters into question marks', () => {
     const terminal = fakeTerminal('где лодка ?????');
     expect(await readMemorable('-', terminal, { isNew: true })).toBe('где лодка ?????');
     expect(terminal.said.err).toBe('');
+  });
+});
+
+describe('when a new passphrase is read', () => {
+  it.each([
+    ['-', expect.stringContaining('once by typing')],
+    [undefined, ''],
+  ])('advises testing it only if it was not typed (file %s)', async (file, advice) => {
+    const terminal = fakeTerminal('Grüße aus Köln', ['Grüße aus Köln', 'Grüße aus Köln']);
+    expect(await readNewPassphrase(file, terminal, 'passphrase')).toBe('Grüße aus Köln');
+    expect(terminal.said.err).toEqual(advice);
   });
 });
 

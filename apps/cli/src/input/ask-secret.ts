@@ -44,7 +44,7 @@ function requireInteractive(terminal: Terminal, what: string): void {
   if (!terminal.isInteractive) throw new CliError('USAGE', `pass --${what}-file F, or - for standard input`);
 }
 
-/** Earlier releases accepted markup and NULs in a new secret, so a file that opens one may have them. */
+/** Backups and share files exist whose secret has markup or NULs, so the file that opens one may have them. */
 async function readExisting(file: string | undefined, terminal: Terminal, what: SecretKind): Promise<string> {
   if (file !== undefined)
     return readWith(file, terminal, what, (bytes, name) => findText(bytes) ?? parseTextFile(bytes, name));
@@ -112,6 +112,8 @@ export async function readPassphrase(
   return text.replace(what === 'passphrase' ? /\r?\n$/ : /^[\r\n]+|[\r\n]+$/g, '');
 }
 
+const TEST_BY_TYPING = 'Test the new passphrase once by typing it: a file can hold other characters than it shows.\n';
+
 /**
  * Reads a new passphrase or password.
  *
@@ -123,7 +125,12 @@ export async function readNewPassphrase(
   terminal: Terminal,
   what: 'passphrase' | 'password',
 ): Promise<string> {
-  if (file !== undefined) return readNew(file, terminal, what, parseNewPassphrase);
+  if (file !== undefined) {
+    const passphrase = await readNew(file, terminal, what, parseNewPassphrase);
+    // No decoder sees every misreading: `ß…` in Windows-1252 is also valid UTF-8.
+    if (what === 'passphrase') terminal.err(TEST_BY_TYPING);
+    return passphrase;
+  }
   requireInteractive(terminal, what);
   const text = await askSecret(terminal, `New ${what} (hidden): `, true);
   const fault = findPassphraseFault(text);

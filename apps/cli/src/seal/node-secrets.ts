@@ -8,7 +8,10 @@ import type { Terminal } from '../terminal/terminal.js';
 export interface NodeSecrets {
   /** Returns the next secret, or null at the end of the file or on empty input. */
   next(question: string): Promise<string | null>;
-  /** The file's first line as earlier releases read it, which was as UTF-8 whatever its encoding. */
+  /**
+   * The file's first line, read as UTF-8 whatever its encoding. Some nodes' keys are wrapped under that reading of a
+   * Latin-1 or UTF-16 file. Null if it equals the first secret.
+   */
   readonly misread: string | null;
 }
 
@@ -43,7 +46,7 @@ export async function readNodeSecrets(
 const UNTYPABLE =
   'This passphrase was set from a file that is not plain UTF-8 text, so only that file works and typing it does not. Set it again: wardkeep guardian key-source set passphrase --current-file FILE\n';
 
-/** Submits a node's current passphrase. If the node rejects it, tries the file as earlier releases misread it. */
+/** Submits a node's current passphrase. If the node rejects it, tries the file's `misread` line. */
 export async function withPassphrase<T>(
   passphrase: string,
   { misread }: NodeSecrets,

@@ -3,14 +3,14 @@ import { AS_TYPED, Icon, Page, SectionCard } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, useSearchParams } from 'react-router';
-import { findText } from '@wardkeep/protocol/internal';
+import { skimText } from '@wardkeep/protocol/internal';
 import { SecretInput } from '../shell/secret-input.js';
 import { useDetour } from '../transfer/bring-key.js';
 import KeyFileForm from '../transfer/key-file-form.js';
 import { TakenOver, TakeOverForm } from '../transfer/take-over.js';
 
 /** A file that is not text still fills the field, so that submitting it explains what is wrong. */
-const decode = (bytes: ArrayBuffer): string => findText(new Uint8Array(bytes)) ?? new TextDecoder().decode(bytes);
+const decode = (bytes: ArrayBuffer): string => skimText(new Uint8Array(bytes));
 
 function Import(): React.JSX.Element {
   const { t } = useTranslation('later');

@@ -1,6 +1,6 @@
 /** Checks a secret before it is stored (docs/adr/versions.md). */
 import '@wardkeep/protocol/internal/polyfills';
-import { encodingOf } from '@wardkeep/protocol/internal';
+import { skimText } from '@wardkeep/protocol/internal';
 import { findFileWarnings } from './check-file.js';
 import { checkFedimintWallet, checkText, findCanonicalText, loadListsFor, MAX_TEXT_LENGTH } from './check-text.js';
 import type { SecretWarning } from './secret-warning.js';
@@ -26,8 +26,8 @@ const SHORTEST_SEED = 23;
 export async function checkSecret(secret: SecretToCheck): Promise<SecretWarning[]> {
   const { kind, bytes } = secret;
   if (kind === 'bip39-passphrase' || kind === WALLET_APP_KIND) return [];
-  // Unlike `findText`, this accepts any bytes, because links and databases are binary.
-  const text = new TextDecoder(encodingOf(bytes)).decode(bytes.subarray(0, MAX_TEXT_LENGTH * MAX_CHARACTER_BYTES));
+  // Links and databases are binary, and have warnings too.
+  const text = skimText(bytes.subarray(0, MAX_TEXT_LENGTH * MAX_CHARACTER_BYTES));
   const warnings = findFileWarnings(secret, text);
   if (warnings.length > 0) return warnings;
   // NULs alone do not make a file binary: padding and UTF-16 without a byte order mark have them too.

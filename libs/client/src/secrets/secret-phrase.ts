@@ -1,5 +1,5 @@
 /** Generates secret phrases and finds typos in them (docs/protocol/inheritance.md). */
-import { ENGLISH_MNEMONICS, systemRng, type Rng } from '@wardkeep/crypto/internal';
+import { ENGLISH_MNEMONICS, type Rng, systemRng } from '@wardkeep/crypto/internal';
 import { normalizeMemorableText, type PathHeader } from '@wardkeep/protocol/internal';
 
 const WORDS = 8;
@@ -74,8 +74,8 @@ export function canonicalPhrase(typed: string): string {
 }
 
 /**
- * The distinct texts to try on a path, the likeliest first. Some backups are encrypted with a generated phrase as it was
- * given, numbering included.
+ * The distinct texts to try on a path, the likeliest first. Some backups are encrypted under a generated phrase as it
+ * was given, numbering included.
  *
  * @throws ProtocolError as `normalizeMemorableText`
  */

@@ -3,7 +3,7 @@
  * later when typed, or it is rejected now with the cause (docs/reference/input.md).
  */
 import { ProtocolError } from '../errors.js';
-import { findDocumentFormat } from './text-file.js';
+import { findDocumentFormat, WRONG_ENCODING } from './text-file.js';
 
 const INVISIBLE = /\p{Default_Ignorable_Code_Point}/gu;
 const BEFORE_JOINER = /[\p{M}\p{Script=Arabic}\p{Extended_Pictographic}\p{Emoji_Modifier}]$/u;
@@ -43,7 +43,7 @@ export function findPassphraseFault(text: string): string | null {
   const format = findDocumentFormat(typed);
   if (format !== null) return `is ${format}: save it as plain text`;
   if (typed === '') return 'is empty';
-  if (/[\0\ufffd\p{Cs}]/u.test(typed)) return 'is not UTF-8 text: type it, or save it with that encoding';
+  if (/[\0\ufffd\p{Cs}]/u.test(typed)) return WRONG_ENCODING;
   if (/[\n\r\u0085\u2028\u2029]/.test(typed)) return 'has more than one line: put it on a single line';
   return /\p{Cc}/u.test(typed) ? 'contains a control character: remove it' : null;
 }
@@ -60,7 +60,10 @@ export function parseNewPassphrase(text: string, what = 'passphrase'): string {
   return normalizePassphrase(text);
 }
 
-/** The texts to try for an existing passphrase: normalised, then unchanged, as earlier releases used it. */
+/**
+ * The texts to try for an existing passphrase: normalised, then unchanged. Share files, device exports and operators'
+ * password hashes exist whose passphrase was not normalised.
+ */
 export function passphraseForms(text: string): string[] {
   return [...new Set([normalizePassphrase(text), text])];
 }

@@ -16,13 +16,20 @@ describe('when a text file is decoded', () => {
   });
 
   it.each([
-    ['a legacy code page', Buffer.from('Zürich', 'latin1'), 'not UTF-8'],
-    ['UTF-16 without a byte order mark', Buffer.from('Zurich', 'utf16le'), 'not UTF-8'],
-    ['UTF-32', Buffer.from('fffe00005a000000', 'hex'), 'not UTF-8'],
+    ['a legacy code page', Buffer.from('Zürich', 'latin1')],
+    ['UTF-16 without a byte order mark', Buffer.from('Zurich', 'utf16le')],
+    ['UTF-16 that is cut short', Buffer.from(MARKED, 'utf16le').subarray(0, -1)],
+    ['UTF-32', Buffer.from('fffe00005a000000', 'hex')],
+    ['.docx', Buffer.from('504b0304ff', 'hex')],
+    ['.doc', Buffer.from('d0cf11e0a1b11ae1', 'hex')],
+  ])('gives the one message about encodings for %s', (_title, bytes) => {
+    const message = 'file is not UTF-8 text: save it as plain text, with the encoding UTF-8';
+    expect(() => parseTextFile(bytes, 'file')).toThrow(expect.objectContaining({ code: 'TEXT_INVALID', message }));
+  });
+
+  it.each([
     ['RTF', Buffer.from('{\\rtf1\\ansi Zurich}'), 'rich text (RTF): save it as plain text'],
     ['HTML', Buffer.from('\uFEFF\n<!DOCTYPE HTML><p>Zurich'), 'a web page: save it as plain text'],
-    ['.docx', Buffer.from('504b0304ff', 'hex'), 'save it as plain text'],
-    ['.doc', Buffer.from('d0cf11e0a1b11ae1', 'hex'), 'save it as plain text'],
   ])('throws TEXT_INVALID for %s', (_title, bytes, cause) => {
     expect(() => parseTextFile(bytes, 'file')).toThrow(
       expect.objectContaining({ code: 'TEXT_INVALID', message: expect.stringContaining(cause) }),

@@ -1,15 +1,17 @@
 /** Decodes text files as editors save them. */
+import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js';
 import { ProtocolError } from '../errors.js';
 
-/** How the files of word processors and browsers begin, read as Latin-1. */
+/** The one explanation for text in any other encoding. It follows the name of the file or field. */
+export const WRONG_ENCODING = 'is not UTF-8 text: save it as plain text, with the encoding UTF-8';
+
+/** How documents begin that are valid UTF-8. Their markup must not become a passphrase. */
 const DOCUMENT_STARTS: readonly (readonly [start: string, format: string])[] = [
   ['{\\rtf', 'rich text (RTF)'],
   ['<!doctype html', 'a web page'],
   ['<html', 'a web page'],
   ['<?xml', 'an XML document'],
   ['%pdf-', 'a PDF document'],
-  ['pk\u0003\u0004', 'a word processor document or a zip archive'],
-  ['\u00f0\u00ef\u0011\u00e0', 'a word processor document'],
 ];
 
 /** Returns the format of text that is really a document's markup, such as "rich text (RTF)"; null for plain text. */
@@ -19,10 +21,10 @@ export function findDocumentFormat(text: string): string | null {
 }
 
 /** The encoding that a file's byte order mark names. UTF-8 if it has none. */
-export function encodingOf(bytes: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' {
-  const mark = (bytes[0] ?? 0) * 256 + (bytes[1] ?? 0);
-  return mark === 0xff_fe ? 'utf-16le' : mark === 0xfe_ff ? 'utf-16be' : 'utf-8';
-}
+export const encodingOf = (bytes: Uint8Array): string => getBOMEncoding(bytes) ?? 'utf-8';
+
+/** Decodes any bytes in order to search them: what is not text becomes U+FFFD. Never store the result or derive a key from it. */
+export const skimText = (bytes: Uint8Array): string => new TextDecoder(encodingOf(bytes)).decode(bytes);
 
 /**
  * Decodes UTF-8, or UTF-16 with a byte order mark, which Windows PowerShell and Notepad's "Unicode" write. Legacy code
@@ -46,11 +48,9 @@ export function findText(bytes: Uint8Array): string | null {
  */
 export function parseTextFile(bytes: Uint8Array, what: string): string {
   const text = findText(bytes);
-  const format = findDocumentFormat(text ?? String.fromCharCode(...bytes.subarray(0, 16)));
+  if (text === null || text.includes('\0')) throw new ProtocolError('TEXT_INVALID', `${what} ${WRONG_ENCODING}`);
+  const format = findDocumentFormat(text);
   if (format !== null) throw new ProtocolError('TEXT_INVALID', `${what} is ${format}: save it as plain text`);
-  // UTF-16 without a byte order mark, and UTF-32, decode without an error but leave NULs.
-  if (text === null || text.includes('\0'))
-    throw new ProtocolError('TEXT_INVALID', `${what} is not UTF-8 text: save it again with that encoding`);
   return text;
 }
 

@@ -52,13 +52,13 @@ export async function isEncryptedShareFile(file: Chunks): Promise<boolean> {
  * @param workFactor - as for `encryptAge`
  */
 export function encryptShareFile(plain: Chunks, passphrase: string, workFactor?: number): AsyncGenerator<Uint8Array> {
-  // A schedule saved by an earlier release may have a passphrase of white space only, which must not become empty.
+  // A stored schedule may have a passphrase of white space only, which must not become empty.
   return encryptAge(plain, normalizePassphrase(passphrase) || passphrase, workFactor);
 }
 
 /**
- * The passphrases to try on a share file. Earlier releases kept the line end of `echo` or of a blank line in the
- * passphrase, and nobody can type that. Their prompt also kept only the first line of a paste.
+ * The passphrases to try on a share file. Some files are encrypted under a passphrase that ends in the line end of
+ * `echo` or of a blank line, which nobody can type. Others are encrypted under only the first line of a paste.
  */
 export function passphrasesToTry(readings: readonly string[]): string[] {
   const [entered = ''] = readings;

@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { isIP } from 'node:net';
 import { UNSET_NODE } from '@wardkeep/operator';
-import { findText, isProtocolError, parseNodeAddress } from '@wardkeep/protocol/internal';
+import { findText, isProtocolError, parseNodeAddress, WRONG_ENCODING } from '@wardkeep/protocol/internal';
 import { ADMIN_PORT, INTERNET_ADMIN_PORT, PROXIED_PORT } from '../../platform/config/default-ports.js';
 import { NodeFile, parseSettings, type StartOptions } from '../../platform/config/node-config.js';
 import { StartError } from '../../platform/start-error.js';
@@ -127,7 +127,8 @@ export async function readSetupCode(path: string): Promise<string> {
   const bytes = await readFile(path).catch((cause: unknown) => {
     throw toStartError(cause, 'WARDKEEP_SETUP_CODE_FILE cannot be read');
   });
-  const code = findText(bytes)?.trim() ?? '';
+  const code = findText(bytes)?.trim();
+  if (code === undefined) throw invalid('WARDKEEP_SETUP_CODE_FILE', `the file ${WRONG_ENCODING}`);
   // A code is compared by these characters alone, so others add no strength.
   if (code.replace(/[^0-9a-z]/gi, '').length >= 16 && code.length <= 128 && !/[\r\n]/.test(code)) return code;
   throw invalid('WARDKEEP_SETUP_CODE_FILE', 'the file must hold one line of 16 to 128 letters and digits');

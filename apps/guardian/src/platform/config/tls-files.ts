@@ -34,7 +34,7 @@ export function loadCertificate(
 
 function read(path: string): Buffer {
   try {
-    // OpenSSL does not read UTF-16, which Windows PowerShell writes.
+    // OpenSSL does not read UTF-16, which Windows PowerShell writes. It skips comments in any other encoding.
     const bytes = readFileSync(path);
     const text = findText(bytes);
     return text === null ? bytes : Buffer.from(text);

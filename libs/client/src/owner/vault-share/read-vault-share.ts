@@ -11,6 +11,7 @@ import {
   utf8,
   type Bytes,
 } from '@wardkeep/crypto/internal';
+import { skimText } from '@wardkeep/protocol/internal';
 import { InputError } from '../../core/index.js';
 import { vaultFileName } from './vault-file-name.js';
 
@@ -78,13 +79,13 @@ export async function readVaultShare(file: Uint8Array, password?: string): Promi
 
 function findContainer(file: Uint8Array): { readonly content: Bytes; readonly isEncrypted: boolean } | null {
   // Editors and mail programs add a byte order mark, wrap lines, or save UTF-16.
-  const text = asText(file).replace(/^(?:ï»¿|ÿþ|þÿ)|[\s\0]+/g, '');
+  const text = skimText(file).replace(/[\s\0]+/g, '');
   // Every container starts with its version field.
   const bytes = text.startsWith('C') ? decodeBase64(text) : null;
   const fields = bytes === null ? null : findFields(bytes);
   const vault = fields?.find(([field]) => field === CONTAINER.vault)?.[1];
   if (!(vault instanceof Uint8Array) || numberIn(fields, CONTAINER.version) < 1) return null;
-  const content = decodeBase64(asText(vault));
+  const content = decodeBase64(skimText(vault));
   if (content === null) throw damaged('vault of the container is not base64');
   return { content, isEncrypted: numberIn(fields, CONTAINER.isEncrypted) === 1 };
 }
@@ -159,8 +160,6 @@ function numberIn(fields: Fields | null, field: number): number {
   const value = fields?.find(([each]) => each === field)?.[1];
   return typeof value === 'number' ? value : 0;
 }
-
-const asText = (bytes: Uint8Array): string => new TextDecoder('latin1').decode(bytes);
 
 function textOf(bytes: Uint8Array): string {
   try {
