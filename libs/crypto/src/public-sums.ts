@@ -28,7 +28,11 @@ function decode(bytes: PointBytes): Decoded {
   return point;
 }
 
-const encode = (point: Decoded): PointBytes => requireElement(point.toBytes(), 'sum of points');
+function encode(point: Decoded): PointBytes {
+  const bytes = requireElement(point.toBytes(), 'sum of points');
+  decodedPoints.set(bytes, point);
+  return bytes;
+}
 
 /** factor · point by doubling and adding. For factors below 256, the libraries' own methods take twice as long. */
 function times<T>(factor: number, point: T, add: (a: T, b: T) => T): T {

@@ -96,9 +96,11 @@ function readCommitments(
     if (texts.length !== threshold)
       throw new ProtocolError('COMMITMENT_MISMATCH', `a polynomial must have ${threshold} commitments`);
     const commitments = texts.map((text) => parsePoint(decodeBase64url(text)));
-    if (!equalBytes(requireEntry(commitments[0]), commitmentAt(before, dealer)))
+    const ownShare = commitmentAt(before, dealer);
+    if (!equalBytes(requireEntry(commitments[0]), ownShare))
       throw new ProtocolError('COMMITMENT_MISMATCH', "constant term must be the dealer's own share");
-    return commitments;
+    // The same point, but already decoded.
+    return commitments.with(0, ownShare);
   };
   const all = pathEntries(paths).map(([path, { oprfCommitments, releaseCommitments }]) => {
     const old = epochPart.paths.get(path);
