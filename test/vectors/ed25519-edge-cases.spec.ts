@@ -23,6 +23,7 @@ it('generates both verdicts for every pair of torsion parts that has them', () =
 
 describe.each<[string, typeof node.verifyEd25519]>([
   ['Node.js with libsodium', node.verifyEd25519],
+  ['Node.js without libsodium', (...args) => node.verifyWith(null, ...args)],
   ['browsers', browser.verifyEd25519],
 ])('Ed25519 verification for %s', (_, verify) => {
   const verdictsOf = (cases: Signed[]) =>

@@ -1,5 +1,4 @@
 /** The tables for names that have no transliteration. Lookup ids depend on them, so entries may only admit more names. */
-import { memoize } from '@wardkeep/crypto/internal';
 
 /** Letters and marks of Unicode 11, as hexadecimal ranges. They are listed so that no runtime's Unicode version matters. */
 export const OWN_LETTERS: Readonly<Record<string, string>> = {
@@ -62,7 +61,15 @@ export const OWN_SHIFTS: readonly (readonly [from: number, length: number, to: n
 /** A pattern, and the replacement for every match. */
 export type Rewrite = readonly [pattern: string, replacement: string];
 
-const compile = memoize((pattern) => new RegExp(pattern, 'gu'), 256);
+/** Only the tables supply patterns, so nothing is evicted. `memoize` would add its library to the portal's main script. */
+const compiled = new Map<string, RegExp>();
+
+/** Compiles a pattern at its first use. The result is global, so use it with `replace` or `search`, never with `test`. */
+export function compile(pattern: string): RegExp {
+  const expression = compiled.get(pattern) ?? new RegExp(pattern, 'gu');
+  compiled.set(pattern, expression);
+  return expression;
+}
 
 export const rewrite = (text: string, rules: readonly Rewrite[]): string =>
   rules.reduce((result, [pattern, replacement]) => result.replace(compile(pattern), replacement), text);
