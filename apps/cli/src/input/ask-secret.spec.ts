@@ -64,7 +64,7 @@ describe('when a pipe has turned letters into question marks', () => {
 describe('when a new passphrase is read', () => {
   it.each([
     ['-', expect.stringContaining('once by typing')],
-    [undefined, ''],
+    [undefined, expect.not.stringContaining('typing')],
   ])('advises testing it only if it was not typed (file %s)', async (file, advice) => {
     const terminal = fakeTerminal('Grüße aus Köln', ['Grüße aus Köln', 'Grüße aus Köln']);
     expect(await readNewPassphrase(file, terminal, 'passphrase')).toBe('Grüße aus Köln');

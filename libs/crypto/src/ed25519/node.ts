@@ -58,7 +58,16 @@ export function generateSigningKeyPair(rng: Rng): SigningKey {
  * @returns whether the signature is good; false, never an error, for malformed bytes
  */
 export function verifyEd25519(publicKey: Uint8Array, message: Uint8Array, signature: Uint8Array): boolean {
-  const sodium = findSodium();
+  return verifyWith(findSodium(), publicKey, message, signature);
+}
+
+/** {@link verifyEd25519} with the given addon, or with null as on a platform that has none. */
+export function verifyWith(
+  sodium: NativeSodium | null,
+  publicKey: Uint8Array,
+  message: Uint8Array,
+  signature: Uint8Array,
+): boolean {
   if (sodium === null) return portable.verifyEd25519(publicKey, message, signature);
   if (!isStrictlyEncoded(publicKey, signature)) return false;
   // Our rule (docs/adr/cryptography.md) accepts an R of small order that satisfies the equation. libsodium rejects every such R.
