@@ -1,6 +1,6 @@
 import { LRUCache } from 'lru-cache';
 
-type Defined = NonNullable<unknown>;
+type Defined = object | string | number | boolean;
 export type LruCache<Key extends Defined, Value extends Defined> = LRUCache<Key, Value>;
 
 /** A cache that evicts its least recently used entry when it is full. */
