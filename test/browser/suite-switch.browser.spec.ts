@@ -6,6 +6,7 @@ import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import type { Browser, Page } from 'playwright-core';
 import { claimAs, enrolPerson, newIdentity, untilApproved } from '../e2e/support/claims/index.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
+import { signSuite1Cards } from '../e2e/harness/suite-1.js';
 import { mustSucceed } from '../e2e/support/wardkeep.js';
 import {
   addOperator,
@@ -33,13 +34,14 @@ let browser: Browser;
 let federation: RunningFederation;
 let owner: Page;
 let admin: Page;
+let offerSuite2: () => void;
 
 const expectText = (page: Page, text: string): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
 const renewals = () => owner.getByRole('link', { name: 'Renew to add it' });
 const pressSwitch = () => admin.getByRole('button', { name: 'Turn on the protection' }).click();
 
 beforeAll(async () => {
-  process.env.WARDKEEP_SUITE = 'wardkeep-1';
+  offerSuite2 = await signSuite1Cards();
   [browser, federation] = await Promise.all([
     launchChromium(),
     RunningFederation.found({ inProcess: true, guardians: 3 }),
@@ -57,7 +59,7 @@ beforeAll(async () => {
   await expectText(owner, 'Your backup is protected');
 });
 afterAll(async () => {
-  delete process.env.WARDKEEP_SUITE;
+  offerSuite2?.();
   await browser?.close();
   await federation?.close();
 }, 30_000);
@@ -73,12 +75,12 @@ it('explains why a refresh would not switch', async () => {
   admin = await signIn(await Person.with(browser), federation.at(1), '/federation');
   await pressSwitch();
   await stepUp(admin);
-  await expectText(admin, 'A guardian’s node does not offer post-quantum protection');
+  await expectText(admin, 'Other guardians must upgrade first');
   await reviewer.look(admin, 'suite-refused');
 });
 
 it('switches with one button, and tells the other guardians that it is permanent', async () => {
-  delete process.env.WARDKEEP_SUITE;
+  offerSuite2();
   await pressSwitch();
   await expectText(admin, 'This reshare turns on post-quantum protection');
   const other = await signIn(await Person.with(browser), federation.at(2), '/renewal');

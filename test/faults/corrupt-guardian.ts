@@ -80,7 +80,7 @@ export class CorruptGuardian {
    * @returns an envelope whose signature is good
    */
   sign<T extends GuardianStatementType>(
-    config: SealedConfig,
+    config: Pick<SealedConfig, 'federationId' | 'epoch'>,
     type: T,
     fields: Omit<Body<T>, CommonField> & Partial<Pick<Body<T>, CommonField>>,
   ): string {

@@ -10,6 +10,7 @@ import { useRealArgon2 } from '../browser/harness/real-argon2.js';
 import { enrolPerson, joinedDevice, textOf } from '../e2e/support/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
 import { agreeAll, untilStage } from '../e2e/harness/reshares.js';
+import { signSuite1Cards } from '../e2e/harness/suite-1.js';
 import { mustSucceed } from '../e2e/support/wardkeep.js';
 import { describeWith } from '../support/prerequisites.js';
 import { runOpener, textsOf } from './run-opener.js';
@@ -53,10 +54,8 @@ describeWith(['python3'], 'share files of a federation with backups of both suit
   }
 
   beforeAll(async () => {
-    process.env.WARDKEEP_SUITE = 'wardkeep-1';
-    federation = await RunningFederation.found({ inProcess: true, guardians: 3 }).finally(
-      () => delete process.env.WARDKEEP_SUITE,
-    );
+    const offerSuite2 = await signSuite1Cards();
+    federation = await RunningFederation.found({ inProcess: true, guardians: 3 }).finally(offerSuite2);
     await protect('suite 1', ADA, WORDS);
     await reshare();
     await protect('suite 2', ADA, WORDS, PHRASE);

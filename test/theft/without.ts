@@ -19,7 +19,7 @@ export const REMOVALS: Record<string, readonly [file: string, name: string, repl
     'asSeenBy',
     '(items, { kind }) => kept(items, { kind, claimIds: items.flatMap(({ overrides }) => overrides.filter((each) => each.kind === kind).map((each) => each.claimId)) })',
   ],
-  9: ['override-date', 'overrideDate', '(since) => ({ allowed: true, since, needsDatedType: true })'],
+  9: ['override-date', 'overrideDate', '(since) => ({ allowed: true, since })'],
   10: ['after-death', 'withLatePoliciesPending', '(_, version) => version'],
 };
 

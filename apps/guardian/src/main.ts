@@ -67,6 +67,12 @@ function optionsOf(values: Values): StartOptions {
   // WARDKEEP_DIR: The node's folder, if `--dir` is omitted.
   const folder = values.dir ?? process.env.WARDKEEP_DIR;
   if (folder === undefined || folder === '') throw new StartError('USAGE', 'pass --dir DIR or set WARDKEEP_DIR');
+  // WARDKEEP_SUITE: Must not be `wardkeep-1`. Every node offers suite 2, so one that is asked not to refuses to start.
+  if (process.env.WARDKEEP_SUITE === 'wardkeep-1')
+    throw new StartError(
+      'CONFIG_INVALID',
+      'unset WARDKEEP_SUITE: every node offers suite 2, and the next reshare switches to it',
+    );
   return {
     folder,
     // DATABASE_URL: A PostgreSQL connection URL. Without it, the node uses SQLite in its folder.

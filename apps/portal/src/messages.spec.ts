@@ -5,10 +5,15 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const FOLDER = join(fileURLToPath(import.meta.url), '..');
-const PROBLEMS = ['backups/storage/backup-problems.ts', 'claims/claim-problems.ts', 'rehearsal/rehearsal-problems.ts'];
+const PROBLEMS = [
+  'backups/storage/backup-problems.ts',
+  'claims/claim-problems.ts',
+  'peers/version-floor.service.ts',
+  'rehearsal/rehearsal-problems.ts',
+];
 /** Error codes that only operators or wallet apps see, that the client handles itself, or that it never triggers. */
 const NOT_SHOWN_IN_PORTAL =
-  /^(CHECKLIST_INVALID|CLAIM_IS_PRACTICE|DEATH_(BEFORE_MEETING|CHECK_UNSUPPORTED|KNOWN|NOT_STATED)|EVIDENCE_(DIGEST_MISMATCH|FULL|NOT_FOUND)|IDENTITY_\w+|INVITES_DROPPED|(MEMORABLE|PHRASE)_UNCONFIRMED|NONCE_USED|NOT_APPROVED_HERE|NAMES_UNSUPPORTED|NOTES_FULL|NOTHING_TO_OVERRIDE|OTHER_PERSON_UNSUPPORTED|OVERRIDE_\w+|OBJECTION_NOT_FOUND|PAUSE_\w+|PERSON_NOT_FOUND|PRACTICE_REFUSED|SINCE_\w+|(POLICY|VERSION)_TOO_HIGH|VOTE_\w+)$/;
+  /^(CHECKLIST_INVALID|CLAIM_IS_PRACTICE|DEATH_(BEFORE_MEETING|KNOWN|NOT_STATED)|EVIDENCE_(DIGEST_MISMATCH|FULL|NOT_FOUND)|IDENTITY_\w+|INVITES_DROPPED|(MEMORABLE|PHRASE)_UNCONFIRMED|NONCE_USED|NOT_APPROVED_HERE|NOTES_FULL|NOTHING_TO_OVERRIDE|OVERRIDE_\w+|OBJECTION_NOT_FOUND|PAUSE_\w+|PERSON_NOT_FOUND|PRACTICE_REFUSED|SINCE_\w+|(POLICY|VERSION)_TOO_HIGH|VOTE_\w+)$/;
 
 /** Codes that the client, its browser side and guardians declare. */
 function declaredCodes(): string[] {

@@ -4,6 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import * as client from '@wardkeep/client/internal';
 import { signResponse, type BackupId, type IdentityInput } from '@wardkeep/protocol/internal';
 import { drop, dropResponse, lie, type Fault } from '@wardkeep/testing';
+import { storeUndatedOverride } from '../support/claims/undated-override.js';
 import { RunningFederation, waitFor, type Answer } from '../harness/index.js';
 import { acceptAll, agreeAll, startNewcomers, untilStage } from '../harness/reshares.js';
 import { claimAs, newIdentity, SharedTime, untilApproved, untilReleasable } from '../support/claims/index.js';
@@ -55,11 +56,10 @@ async function report(
   { isDated = true, daysAgo = 1 } = {},
 ) {
   const { claimId } = await approvedClaim(identity);
-  // An undated override needs an act to undo.
-  if (!isDated) await client.veto(device, { claimId, backupId });
-  const since = isDated ? time.clock.now() - daysAgo * DAY : undefined;
+  const since = time.clock.now() - daysAgo * DAY;
   const body = { backupId, identity, method: 'in-person', documents: ['passport'], since };
-  for (const index of [1, 2]) await federation.at(index).post(`/admin/v1/cases/${claimId}/override`, body);
+  if (isDated) for (const index of [1, 2]) await federation.at(index).post(`/admin/v1/cases/${claimId}/override`, body);
+  else await storeUndatedOverride(federation, time.clock, claimId, backupId);
   await waitFor('the report', async () => (await listedOn(device))[backupId] === 'reported');
   return claimId;
 }

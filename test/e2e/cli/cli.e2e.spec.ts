@@ -310,7 +310,9 @@ describe('when a claim is not the owner’s', () => {
   });
 
   it('can be overridden by guardians who met the claimant again, and rejected', async () => {
-    const override = ['case', 'override', claimId, ...MET, ...identity];
+    const undated = ['case', 'override', claimId, ...MET, ...identity];
+    expect(await wardkeep([...undated, ...dir(1)])).toMatchObject({ code: 2, json: { code: 'USAGE' } });
+    const override = [...undated, '--since', '2020-01-01T00:00Z'];
     expect(await wardkeep([...override, ...dir(3)])).toMatchObject({ code: 7, json: { code: 'NOT_APPROVED_HERE' } });
     expect(await wardkeep([...override, ...dir(1)])).toMatchObject({ code: 0, json: { ok: true } });
     const rejected = await wardkeep(['case', 'reject', claimId, ...dir(1), '--method', 'video']);

@@ -56,7 +56,7 @@ describe('when an impostor withdraws a vetoed claim and claims again', () => {
   });
 
   it('case override and case reject warn too, and a rejection needs no confirmation', async () => {
-    expect((await wardkeep(on(1, 'override', ...met(), '--preview'))).stderr).toMatch(WARNING);
+    expect((await wardkeep(on(1, 'override', ...met(), '--since', '2020-01-01', '--preview'))).stderr).toMatch(WARNING);
     expect((await wardkeepAnswering(on(3, 'reject'), [])).stderr).toMatch(WARNING);
     expect(await decisionOf(3)).toBe('reject');
   });

@@ -8,6 +8,7 @@ import { lie, withFaults } from '@wardkeep/testing';
 import { SharedTime } from '../support/claims/index.js';
 import { claimAs, newIdentity, untilApproved } from '../support/claims/people.js';
 import { DAY, MEMORABLE } from '../support/claims/stolen-phone.js';
+import { storeUndatedOverride } from '../support/claims/undated-override.js';
 import { RunningFederation, waitFor, type Answer } from '../harness/index.js';
 import { wardkeepText } from '../support/wardkeep.js';
 
@@ -40,7 +41,8 @@ async function enrolled(store = client.memoryStore()) {
     },
     async override(claimId: string, since?: number) {
       const body = { backupId, identity, method: 'in-person', documents: ['passport'], since };
-      for (const index of [1, 2]) await federation.at(index).post(`/admin/v1/cases/${claimId}/override`, body);
+      if (since === undefined) await storeUndatedOverride(federation, time.clock, claimId, backupId);
+      else for (const index of [1, 2]) await federation.at(index).post(`/admin/v1/cases/${claimId}/override`, body);
       await waitFor('her phone to learn of the override', async () => (await overriddenFrom()) !== undefined);
     },
   };

@@ -23,6 +23,7 @@ import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { DEFAULT_INHERITANCE, EMPTY_PLAN, parseEnvelopeOf, withOwnerContact } from '@wardkeep/protocol/internal';
 import { drop, lie, withFaults, type Fault, dropResponse } from '@wardkeep/testing';
 import { claimAs, findCase, newIdentity, SharedTime, untilApproved, untilReleasable } from '../support/claims/index.js';
+import { storeUndatedOverride } from '../support/claims/undated-override.js';
 import { RunningFederation, waitFor } from '../harness/index.js';
 import { wardkeep } from '../support/wardkeep.js';
 
@@ -73,8 +74,7 @@ describe("when guardians have overridden a thief's policy", () => {
     else await commitRenewal(owner.device, { ...owner.renewal, ...(act === 'version' && { plan }) });
     const claim = await claimAs(federation, identity, { device: await time.device(deviceOptions), approvedBy: [1, 2] });
     await untilApproved(federation, claim, ALL, 2);
-    const override = { backupId, identity, method: 'in-person', documents: ['passport'] };
-    for (const index of [1, 2]) await federation.at(index).post(`/admin/v1/cases/${claim.claimId}/override`, override);
+    await storeUndatedOverride(federation, time.clock, claim.claimId, backupId);
     for (const index of ALL)
       await waitFor('the overrides to spread', async () => {
         return typeof (await findCase(federation, index, claim.claimId))?.backups[0]?.overriddenAt === 'number';

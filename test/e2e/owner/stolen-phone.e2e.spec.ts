@@ -38,12 +38,20 @@ describe('when a thief has the owner key', () => {
   });
   afterAll(() => federation?.close());
 
-  const enrolled = async (choices: Parameters<typeof enrolPerson>[1] = {}): Promise<Person> =>
-    enrolPerson(federation, { device: await time.device(), ...choices });
+  /** The thief gets each person's phone a second after her enrolment. */
+  const stolenAt = new Map<string, number>();
+  const enrolled = async (choices: Parameters<typeof enrolPerson>[1] = {}): Promise<Person> => {
+    const person = await enrolPerson(federation, { device: await time.device(), ...choices });
+    await time.pass(1000);
+    stolenAt.set(person.backupId, time.clock.now());
+    await time.pass(1000);
+    return person;
+  };
   const override = (index: number, claimId: string, backupId: string, identity: IdentityInput) =>
     federation.at(index).post(`/admin/v1/cases/${claimId}/override`, {
       backupId,
       identity,
+      since: stolenAt.get(backupId),
       method: 'in-person',
       documents: ['passport'],
     });
@@ -97,7 +105,7 @@ describe('when a thief has the owner key', () => {
     for (const index of [3, 5]) {
       await waitFor(`guardian ${String(index)} to hear of two`, async () => {
         const timeline = (await findCase(federation, index, claimId))?.timeline ?? [];
-        return (timeline as { type: string }[]).filter(({ type }) => type === 'override').length === 2;
+        return (timeline as { type: string }[]).filter(({ type }) => type === 'dated-override').length === 2;
       });
     }
     expect((await caseOn(federation, 5, claimId)).backups).toMatchObject([{ overriddenAt: null, isVetoed: true }]);
@@ -127,8 +135,6 @@ describe('when a thief has the owner key', () => {
     const person = await enrolled();
     const { backupId, identity } = person;
     const key = await StolenKey.of(person.device);
-    const quiet = await contested(person);
-    await expect(override(1, quiet.claimId, backupId, identity)).rejects.toMatchObject({ code: 'NOTHING_TO_OVERRIDE' });
     const policy = key.policy({ approvals: 5, delaySeconds: 300 * 86_400 });
     const claim = await contested(person, () => policy);
     await time.pass(61_000);

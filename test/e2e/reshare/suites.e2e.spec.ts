@@ -23,6 +23,7 @@ import {
 } from '../support/claims/index.js';
 import { type Answer, RunningFederation } from '../harness/index.js';
 import { agreeAll, untilStage } from '../harness/reshares.js';
+import { signSuite1Cards } from '../harness/suite-1.js';
 
 const network = fetchTransport();
 const post = async (url: string, body: unknown): Promise<Answer> =>
@@ -45,12 +46,12 @@ describe('a federation that has switched to suite 2', () => {
   const staleTraffic = recording();
 
   beforeAll(async () => {
-    process.env.WARDKEEP_SUITE = 'wardkeep-1';
+    const offerSuite2 = await signSuite1Cards();
     federation = await RunningFederation.found({
       inProcess: true,
       guardians: 3,
       policies: { recoveryDelaySeconds: 0 },
-    }).finally(() => delete process.env.WARDKEEP_SUITE);
+    }).finally(offerSuite2);
     stale = await joinedDevice(federation, { transport: staleTraffic.transport });
     await untilStage(federation.nodes, await agreeAll(federation.nodes, { reason: 'routine' }), 'done');
     for (const node of federation.nodes) await node.untilReady();

@@ -3,6 +3,7 @@ import type { Suite } from '@wardkeep/protocol/internal';
 import { Violation } from '../invariants/violation.js';
 import type { FederationHistory } from '../oracle/history.js';
 import { Guardian, type Site } from './guardian.js';
+import { cards } from './product.js';
 import { skip, sleep } from './virtual-time.js';
 
 const SIZES = {
@@ -52,11 +53,11 @@ export class Federation {
 
   /** Whether nodes offer suite 2 in new cards. */
   get isUpgraded(): boolean {
-    return process.env.WARDKEEP_SUITE !== 'wardkeep-1';
+    return cards.offerSuite2;
   }
 
   set isUpgraded(value: boolean) {
-    process.env.WARDKEEP_SUITE = value ? 'wardkeep-2' : 'wardkeep-1';
+    cards.offerSuite2 = value;
   }
 
   get up(): Guardian[] {

@@ -40,6 +40,8 @@ export const { MEMORY_STORAGE_FORM, MemoryStorage } = await import(
   pathToFileURL(join(ROOT, 'libs/testing/dist/memory-storage.js')).href
 );
 const { CertificateClient } = await load('modules/monitoring/conditions/certificate.client');
+const { OwnCardService } = await load('modules/membership/own-card.service');
+const { SOFTWARE_VERSION } = await load('modules/membership/software-version');
 const { Listeners } = await load('platform/http/listeners');
 const { HttpPeerTransport } = await load('modules/peers/http-peer.transport');
 
@@ -54,5 +56,12 @@ Listeners.prototype.open = async function (this: { config: { folder: string }; h
 // A guardian replaces these two on its own providers once it has started. Until then nothing may reach a real network.
 HttpPeerTransport.prototype.send = () => Promise.reject(new PeerUnreachableError('CONNECTION_FAILED', 'not connected'));
 SmtpClient.prototype.send = () => Promise.reject(new Error('not connected'));
+
+/** While `offerSuite2` is false, new cards are like those of a stored suite 1 federation. */
+export const cards = { offerSuite2: true };
+const { offerSuite2 } = OwnCardService.prototype;
+OwnCardService.prototype.offerSuite2 = async function (epoch: number) {
+  return cards.offerSuite2 ? offerSuite2.call(this, epoch) : SOFTWARE_VERSION;
+};
 
 CertificateClient.prototype.read = () => Promise.resolve({ from: 0, to: Date.UTC(9999, 0) });

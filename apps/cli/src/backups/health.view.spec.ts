@@ -28,7 +28,7 @@ describe('backup health in the terminal', () => {
       comparedAt: 0,
       guardians: 5,
       recoverThreshold: 3,
-      unknown: [{ index: 5, cause: 'outdated' }],
+      unknown: [{ index: 5, cause: 'refused' }],
       byHolders: [
         { holders: 3, backups: 7 },
         { holders: 1, backups: 1 },
@@ -49,7 +49,7 @@ describe('backup health in the terminal', () => {
     expect(lines.slice(1)).toEqual([
       '  3 of 5: 7 backups',
       '  1 of 5: 1 backup',
-      'Guardian 5 is not counted: it runs a release that cannot compare.',
+      'Guardian 5 is not counted: it rejected the request or is in another epoch.',
       'Guardian 2 lacks 7 backups.',
       expect.stringContaining('No refresh can repair 1 backup with fewer than 3'),
       'Scrub in progress: 4 of 8 checked, 1 found damaged.',

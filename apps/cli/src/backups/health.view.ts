@@ -3,7 +3,6 @@ import { formatTime } from '../terminal/time.js';
 
 const UNKNOWN: Readonly<Record<ReplicationView['unknown'][number]['cause'], string>> = {
   unreachable: 'it did not respond',
-  outdated: 'it runs a release that cannot compare',
   refused: 'it rejected the request or is in another epoch',
   invalid: 'its response was invalid',
 };

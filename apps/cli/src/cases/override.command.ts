@@ -21,7 +21,7 @@ const HELP = `Ask when someone else could first have used the owner's device. Wh
 Once an approval quorum has signed, the key can change nothing under this name, and its later acts give nobody anything.
 They stop blocking this claim ${formatDuration(LIMITS.overrideSeconds)} later, or ${formatDuration(LIMITS.overrideForHeirsSeconds)} for heirs. Any other claim needs its own override.
 ${SINCE_HELP} Run the command again to sign another date.
-Without a terminal, heirs' days start at midnight UTC and default to the death, and a recovery without --since voids all that the key ever did.
+Without a terminal, heirs' days start at midnight UTC and default to the death, and a recovery requires --since.
 The override also covers the owner's other backups in the case that the same key holds or has vetoed.
 It covers a deleted will only if --backup names it.`;
 
@@ -72,8 +72,7 @@ export function defineOverrideCommand(group: Command, session: Session): void {
       const since = adopted?.since ?? (await readSince(options.since, view, history, terminal));
       const effects = history === null ? [] : effectLines(history, since ?? deathOf(history));
       if (options.preview) {
-        if (history === null)
-          throw new CliError('USAGE', 'this node cannot show a preview: approve the claim, or upgrade the node');
+        if (history === null) throw new CliError('USAGE', 'there is nothing to preview: approve the claim first');
         const { acts, hasOtherNames = false } = history;
         const date = since ?? deathOf(history);
         return {
@@ -107,7 +106,7 @@ function targetOf(view: CaseView, { backup, key, since }: Options): Target {
   if (isRecovered && begun.length === 0 && formerKeys.some(({ backupIds }) => backupIds.includes(backupId)))
     throw new CliError('AMBIGUOUS', 'the claimant has taken this backup over: select a former key with --key');
   const blocking = toOverride === null || (isRecovered && begun.length > 0) ? [] : [toOverride];
-  // Only a recovery's date is new in 0.12, so other calls keep their key.
+  // A recovery's new date is for the key that guardians have begun to override, unless another key's veto stands.
   const isPlain = key === undefined && (status === 'vetoed' || since === undefined || view.heirs !== null);
   return { backupId, scope: chooseKey(isPlain && blocking.length > 0 ? blocking : [...begun, ...blocking], key) };
 }
@@ -138,7 +137,10 @@ function adoptionOf({ otherOverrides = [] }: CaseView, recovery: string, { since
 /** The date that a node signs for heirs if it is given none. */
 const deathOf = ({ diedOn }: KeyHistory): number | null => (diedOn === null ? null : Date.parse(diedOn));
 
-/** Scripts from before 0.12 give no date, or a day in UTC for heirs, and cannot answer questions. */
+/**
+ * @returns Undefined only for heirs, whose date defaults to the day of death.
+ * @throws CliError USAGE for a recovery without a date
+ */
 async function readSince(
   given: string | undefined,
   view: CaseView,
@@ -146,17 +148,14 @@ async function readSince(
   terminal: Terminal,
 ): Promise<number | undefined> {
   const isOfHeirs = view.heirs !== null;
-  if (!isOfHeirs && history?.isDated !== true) {
-    if (given === undefined) return undefined;
-    throw new CliError(
-      'USAGE',
-      "--since needs release 0.12 on every node: until then a recovery's override has no date",
-    );
+  if (given !== undefined)
+    return history === null || (isOfHeirs && !terminal.isInteractive)
+      ? Date.parse(given)
+      : resolveSince(given, history, terminal);
+  if (history === null || !terminal.isInteractive) {
+    if (isOfHeirs) return undefined;
+    throw new CliError('USAGE', 'pass --since: when someone else could first have used the key');
   }
-  if (history === null || (isOfHeirs && !terminal.isInteractive))
-    return given === undefined ? undefined : Date.parse(given);
-  if (given !== undefined) return resolveSince(given, history, terminal);
-  if (!terminal.isInteractive) return undefined;
   terminal.err(joinLines(overrideLines(view)));
   return resolveSince(await askSince(history, terminal), history, terminal);
 }

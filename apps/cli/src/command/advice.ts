@@ -40,8 +40,7 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   STATE_EARLY_FORMAT:
     'Nothing was changed. To open the backups: wardkeep emergency recover. For anything else, choose a new folder with --state.',
   SHARE_FILE_EARLY_FORMAT: 'Nothing was changed. To set up a new node: wardkeep guardian init',
-  GUARDIAN_OUTDATED:
-    'Nothing was proposed. They must upgrade to Wardkeep 0.8 or later, with WARDKEEP_SUITE unset. Or propose without them.',
+  GUARDIAN_OUTDATED: 'Try again once they have upgraded. A reshare can also go ahead without them.',
   KEM_KEYS_MISSING: 'Check that those guardians are running and reachable, then try again.',
   UPGRADE_NEEDED: 'Upgrade Wardkeep on this machine, then try again. The backup is unchanged.',
   NODE_NOT_RUNNING: 'Start it with: wardkeep guardian start --dir DIR',
@@ -144,8 +143,6 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   MRZ_MALFORMED:
     'Copy the whole line into one field, with every < and no spaces, and leave the other empty. Or type the names as printed above it. For a backup that was enrolled with a space in this line, leave the space out.',
   DEATH_BEFORE_MEETING: 'Check the date. Reject the claim, or record a namesake with `wardkeep case other-person`.',
-  OTHER_PERSON_UNSUPPORTED: 'Ask that guardian to upgrade. Heirs whose claim is rejected meanwhile can open a new one.',
-  DEATH_CHECK_UNSUPPORTED: 'Ask that guardian to upgrade. Or a guardian who has not voted checks the original.',
   DEATH_NOT_STATED:
     'For an inheritance claim, state how you verified the death with --deceased-file, --date-of-death, --death-check and --independent.',
   VAULT_SHARE_DAMAGED: 'Export the share from the Vultisig app again, and enrol that file.',
@@ -195,8 +192,6 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   IDENTITY_MISMATCH:
     'The documents do not match the identity in the claim. If a document proves a change of name, add --former-name-file and --name-proof. If one corrects the date of birth, add --former-birth-date and --birth-date-proof. If only the keyboard or a space differs, add --same-name. A name of the deceased must be one that the claim gives. Otherwise do not approve it.',
   PAUSE_UNCONFIRMED: 'This node keeps trying. Repeat the command, or call another guardian to pause the claim too.',
-  PAUSE_UNSUPPORTED: 'Call the other guardians now. Ask them to upgrade, or to reject the claim if it is false.',
-  NAMES_UNSUPPORTED: 'Ask that guardian to upgrade. Or the heirs open a new claim, and every guardian types each name.',
 });
 
 /** Errors that can end without the user doing anything. For all others, waiting does not help. */

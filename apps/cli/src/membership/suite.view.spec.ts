@@ -10,12 +10,9 @@ it('names the cards that keep a config at suite 1', () => {
   expect(configLines({ ...config, guardians }).join()).toContain('do not offer suite 2: Bruno.');
 });
 
-it('offers the switch only once nobody must upgrade', () => {
-  const textOf = (lackingSuite2: number[]) =>
-    suiteStatusLines({ config, lackingSuite2 }, backupsBySuite({ backups: 5, suite2Backups: 0 })).join();
-  expect(textOf([3])).toContain('must upgrade to 0.8 or later: Chen.');
-  expect(textOf([3])).not.toContain('--require-suite-2');
-  expect(textOf([])).toContain('--require-suite-2');
+it('offers the switch in suite 1', () => {
+  const lines = suiteStatusLines({ config }, backupsBySuite({ backups: 5, suite2Backups: 0 }));
+  expect(lines.join()).toContain('--require-suite-2');
 });
 
 it('counts the backups of each suite, unless the node reports none', () => {

@@ -5,9 +5,7 @@ export const SWITCHES = 'This reshare switches the federation to suite 2 (post-q
 /** For a reshare whose cards do not exist yet. */
 export const maySwitchLines = (config: ConfigView | null): string[] =>
   config?.suite === 'wardkeep-1'
-    ? [
-        'If all its guardians run 0.8 or later, any reshare or repair switches the federation to suite 2. The switch cannot be undone.',
-      ]
+    ? ['Any reshare or repair switches the federation to suite 2. The switch cannot be undone.']
     : [];
 
 /** Empty for a node before 0.8, which reports no suite. */
@@ -24,18 +22,15 @@ export const backupsBySuite = ({ backups, suite2Backups }: Pick<MembersResponse,
 
 /** The federation's suite, its backups, and the next step towards a switch. */
 export function suiteStatusLines(
-  { config, lackingSuite2 = [] }: Pick<FederationStatus, 'config' | 'lackingSuite2'>,
+  { config }: Pick<FederationStatus, 'config'>,
   counts: ReturnType<typeof backupsBySuite>,
 ): string[] {
   if (config === null || counts === null) return [];
   const backups = `Backups on this node: ${String(counts['wardkeep-1'])} with suite 1, ${String(counts['wardkeep-2'])} with suite 2.`;
   if (config.suite === 'wardkeep-2') return [`Suite 2 (post-quantum). ${backups}`];
-  const names = config.guardians.filter(({ index }) => lackingSuite2.includes(index)).map(({ name }) => name);
   return [
     `Suite 1 (not post-quantum). ${backups}`,
-    names.length === 0
-      ? 'To switch: wardkeep reshare propose --reason routine --require-suite-2 --dir DIR'
-      : `Before a switch, these guardians must upgrade to 0.8 or later: ${names.join(', ')}.`,
+    'To switch: wardkeep reshare propose --reason routine --require-suite-2 --dir DIR',
     ...maySwitchLines(config),
   ];
 }

@@ -1,5 +1,6 @@
 import { resolve } from 'node:path';
 import { type FederationStatus, nodeRequest } from '@wardkeep/operator';
+import { isBelowFloor, VERSION_FLOOR } from '@wardkeep/protocol/internal';
 import { encodeCardCode, parseCardBundle, parseNodeAddress } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
@@ -223,6 +224,7 @@ function statusLines(status: FederationStatus): string[] {
     ...restoredLines(status),
     ...outdatedKeysLines(status),
     version,
+    ...behindLines(peers),
     ...attendedLines(instances),
     ...(instances.some(({ isAttended }) => isAttended)
       ? ['Once the restored nodes are ready, finish with: wardkeep reshare propose --reason routine']
@@ -231,6 +233,11 @@ function statusLines(status: FederationStatus): string[] {
     ...table(shown),
   ];
 }
+
+const behindLines = (peers: FederationStatus['peers']): string[] =>
+  peers
+    .filter(({ softwareVersion }) => isBelowFloor(softwareVersion))
+    .map(({ name }) => `${name} must upgrade to Wardkeep ${VERSION_FLOOR} or later.`);
 
 const attendedLines = (instances: FederationStatus['instances']): string[] =>
   instances

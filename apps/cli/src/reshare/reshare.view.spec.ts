@@ -166,13 +166,13 @@ describe('when a reshare is over', () => {
 
   it('says which backups this node is waiting for, and why', () => {
     const sources = [
-      { index: 1, cause: 'outdated', code: 'NOT_FOUND' },
+      { index: 1, cause: 'refused', code: 'NOT_FOUND' },
       { index: 2, cause: 'invalid', code: 'WRONG_SIGNER' },
     ] as const;
     const text = textOf({ ...done, transfer: { missing: 2, locked: 3, sources } });
     expect(text).toContain('could not copy yet: 2.');
     expect(text).toContain('complete their records: 3.');
-    expect(text).toContain('1 Ada runs an older release and has to upgrade (NOT_FOUND).');
+    expect(text).toContain('1 Ada responds with an error (NOT_FOUND).');
     expect(text).toContain('2 Bruno sends invalid data (WRONG_SIGNER).');
     expect(textOf(done)).not.toContain('Backups that this node');
   });

@@ -43,7 +43,6 @@ export function leftBehindLines(backups: readonly LeftBehindBackup[], nameOf: Gu
 
 const CAUSES: Readonly<Record<SourceProblem['cause'], string>> = Object.freeze({
   unreachable: 'does not respond',
-  outdated: 'runs an older release and has to upgrade',
   refused: 'responds with an error',
   invalid: 'sends invalid data',
 });

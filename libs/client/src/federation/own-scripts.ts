@@ -1,5 +1,5 @@
 /** Holds back names that guardians of earlier releases cannot read. */
-import { normalizeIdentity, ProtocolError, supportsFeature, type IdentityInput } from '@wardkeep/protocol/internal';
+import { normalizeIdentity, ProtocolError, type IdentityInput } from '@wardkeep/protocol/internal';
 import { collect, quorumError, type ClientContext, type JoinedFederation } from '../core/index.js';
 import { federationTime } from '../core/clock-correction.js';
 
@@ -24,8 +24,8 @@ export async function requireReadableNames(
     { ...context, onProgress: () => undefined },
     guardians,
     async (guardian, options) => {
-      const { features = [], node } = await guardian.federation(options);
-      return readers === 'all' ? features.includes('ownScripts') : supportsFeature(node.softwareVersion, 'ownScripts');
+      const { features = [] } = await guardian.federation(options);
+      return features.includes('ownScripts');
     },
     { step: 'check-up', isEnough: (heard) => heard.filter(({ value }) => value).length >= approvalThreshold },
   );

@@ -131,8 +131,8 @@ export const overrideRequest = z.strictObject({
   method,
   documents: documents.min(1),
   /**
-   * The time from which someone else could have used the owner key. For heirs it defaults to the date of death. A recovery's
-   * override without it voids everything that the key ever did.
+   * The time from which someone else could have used the owner key. A recovery requires it (`SINCE_INVALID`). For
+   * heirs it defaults to the day of death.
    */
   since: timestampField.optional(),
   /** The key whose acts the operator reviewed. Defaults to the key that blocks the claim. */

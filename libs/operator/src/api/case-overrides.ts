@@ -129,8 +129,6 @@ export const keyHistory = z.object({
     .optional(),
   /** Set if the key also holds items under a name that the claim does not give. An override does not reach those. */
   hasOtherNames: z.boolean().optional(),
-  /** Whether every guardian supports dated overrides. Until then a recovery's has no date, and none restricts at once. */
-  isDated: z.boolean(),
   /** Inheritance claims only: the day of death in this guardian's approval. */
   diedOn: z.string().nullable(),
   /** Inheritance claims only: the earliest date, unless one is adopted. */

@@ -223,8 +223,6 @@ export const federationStatus = z.object({
   self: indexField.nullable(),
   config: configView.nullable(),
   peers: z.array(peerView),
-  /** In a suite 1 federation, the guardians that must upgrade before it can switch. */
-  lackingSuite2: z.array(indexField).optional(),
   node: z.object({ softwareVersion: z.string(), time: timestampField, portal: portalStatus }),
   windingDown: windingDownView.nullable(),
 });

@@ -19,8 +19,8 @@ export const replicationView = z.object({
   comparedAt: timestampField,
   guardians: z.int(),
   recoverThreshold: z.int(),
-  /** Guardians that count neither as holding nor as lacking anything; `outdated` ones run a release that cannot compare. */
-  unknown: z.array(z.object({ index: indexField, cause: z.enum(['unreachable', 'outdated', 'refused', 'invalid']) })),
+  /** Guardians that count neither as holding nor as lacking anything. */
+  unknown: z.array(z.object({ index: indexField, cause: z.enum(['unreachable', 'refused', 'invalid']) })),
   byHolders: z.array(z.object({ holders: z.int(), backups: z.int() })).readonly(),
   underReplicated: z.int(),
   /** Under-replicated backups that a refresh restores, and those that have too few holders for one. */

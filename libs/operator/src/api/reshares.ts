@@ -50,7 +50,7 @@ export type InvitationFailure = (typeof INVITATION_FAILURES)[number];
 /** Why another guardian does not supply backups: no response, an older release, an error response, or invalid data. */
 const sourceProblem = z.object({
   index: indexField,
-  cause: z.enum(['unreachable', 'outdated', 'refused', 'invalid']),
+  cause: z.enum(['unreachable', 'refused', 'invalid']),
   /** Error code; the node's log has the details. */
   code: z.string(),
 });

@@ -6,7 +6,7 @@ import { digestField, statementIdField, timestampField } from '../statements/fie
 export const SENT_MAIL_DIGESTS = 64;
 
 /** POST /peer/v1/sent-mail */
-export const sentMailBody = z.strictObject({
+export const sentMailBody = z.object({
   subjectId: z.string().regex(/^[\w-]{1,64}$/),
   digests: z.array(digestField).min(1).max(SENT_MAIL_DIGESTS),
 });
@@ -24,5 +24,5 @@ export const yearlyOffBody = z.strictObject({ token: z.string().max(128) });
 /** GET and POST /v1/yearly-mail/unsubscribe, with the same token. Only the POST checks it. */
 export const unsubscribeQuery = z.object({ token: z.string().regex(/^[\w.-]{1,128}$/) });
 /** POST /peer/v1/yearly-mail/off. The address is the owner's in this policy's plan. */
-export const peerYearlyOffBody = z.strictObject({ policyId: statementIdField });
+export const peerYearlyOffBody = z.object({ policyId: statementIdField });
 export const yearlyOffResponse = z.object({ isOff: z.boolean() });

@@ -1,4 +1,4 @@
-/** Peer API schemas for anti-entropy and repair (docs/protocol/repair.md). Format 1 nodes lack these routes. */
+/** Peer API schemas for anti-entropy and repair (docs/protocol/repair.md). */
 import * as z from 'zod';
 import { ID_RANGES } from '../repair/range-digests.js';
 import { base64urlOf, digestField, statementIdField } from '../statements/fields.js';

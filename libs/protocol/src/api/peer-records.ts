@@ -4,14 +4,15 @@ import { ownerHistory } from '../decision/owner/owner-history.js';
 import {
   backupIdField,
   digestField,
+  envelopeTextField,
   epochField,
   nonceField,
+  perGuardian,
   signatureField,
   signingKeyField,
   statementIdField,
   timestampField,
 } from '../statements/fields.js';
-import { historiesResponse } from './peer.js';
 import { sealedField } from './public.js';
 import * as z from 'zod';
 
@@ -31,7 +32,7 @@ const recordChange = z.object({
 });
 
 /** POST /peer/v1/records/changes: the statements of records in a guardian's log, from an index on. */
-export const recordChangesBody = z.strictObject({ nonce: nonceField, after: z.int().min(0) });
+export const recordChangesBody = z.looseObject({ nonce: nonceField, after: z.int().min(0) });
 export const recordChanges = z.object({
   entries: z.array(recordChange).max(1000),
   /** Index to continue from. */
@@ -42,14 +43,22 @@ export const recordChanges = z.object({
 export type RecordChanges = z.infer<typeof recordChanges>;
 
 /** POST /peer/v1/records/reports: whole records, with the times at which the guardian accepted each statement. */
-export const recordReportsBody = z.strictObject({
+export const recordReportsBody = z.looseObject({
   nonce: nonceField,
   subjects: z.array(recordSubject).max(64),
   /** Entries of the first record that the asking node has from earlier responses. */
   skip: z.int().min(0),
 });
 
-const recordEntry = historiesResponse.shape.histories.element.shape.entries.element.extend({
+const recordEntry = z.object({
+  text: envelopeTextField,
+  /** Omitted if they have been erased. */
+  parcels: perGuardian({ sealed: sealedField }).optional(),
+  /** False for a policy that came with a version. */
+  shared: z.boolean(),
+  receivedAt: timestampField,
+  /** The content key of a policy's plan, sealed to the requester. */
+  planKey: sealedField.nullable(),
   /** Lower bound of the time at which a quorum accepted the statement; `receivedAt` is the upper bound. */
   notBefore: timestampField.optional(),
   /** The people that a claim or a join names, sealed to the guardian that asks. */
@@ -83,6 +92,7 @@ export const signedReport = z.object({ content: z.unknown(), epoch: epochField, 
 
 /**
  * The text that a guardian signs in a {@link signedReport}. It includes the request, whose nonce prevents a replay.
+ * The schemas of those requests therefore keep members that they do not know.
  *
  * @throws CryptoError if `content` is not JSON that can be canonicalized
  */
@@ -92,13 +102,13 @@ export function reportSigningText(request: { readonly nonce: string }, content: 
 
 export const RELATED_LIMITS = { backups: 16, itemsEach: 60 } as const;
 /** POST /peer/v1/records/related: the other items of some backups' owners. It only says which reports to fetch, so it is unsigned. */
-export const relatedItemsBody = z.strictObject({ backupIds: z.array(backupIdField).max(RELATED_LIMITS.backups) });
+export const relatedItemsBody = z.object({ backupIds: z.array(backupIdField).max(RELATED_LIMITS.backups) });
 export const relatedItems = z.object({
   backupIds: z.array(backupIdField).max(RELATED_LIMITS.backups * RELATED_LIMITS.itemsEach),
 });
 
 /** POST /peer/v1/records/evidence: a piece of an encrypted evidence file, from a byte on. */
-export const evidenceCopyBody = z.strictObject({
+export const evidenceCopyBody = z.object({
   claimId: statementIdField,
   digest: digestField,
   from: z.int().min(0),

@@ -6,7 +6,7 @@ export const HOLDINGS_AT_ONCE = 256;
 const manifestIds = z.array(statementIdField).max(HOLDINGS_AT_ONCE);
 
 /** POST /peer/v1/holdings: which of these versions the guardian has. */
-export const holdingsBody = z.strictObject({ manifestIds: manifestIds.min(1) });
+export const holdingsBody = z.object({ manifestIds: manifestIds.min(1) });
 export const holdingsResponse = z.object({
   /** Those that are committed there. */
   committed: manifestIds,

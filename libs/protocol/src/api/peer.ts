@@ -1,4 +1,4 @@
-/** Request and response schemas of the API between a federation's nodes. */
+/** Request and response schemas of the API between a federation's nodes. They ignore unknown members, so that a later release can add some. */
 import * as z from 'zod';
 import { LIMITS } from '../limits.js';
 import { membershipRecord } from '../membership/verify-membership.js';
@@ -18,7 +18,7 @@ import { MAX_LEFT_BEHIND } from '../statements/reshare.js';
 import { sealedField } from './public.js';
 
 /** A replicated statement with its attachments. */
-const peerStatement = z.strictObject({
+const peerStatement = z.object({
   text: envelopeTextField,
   /** The statement's attached parcels. */
   parcels: perGuardian({ sealed: sealedField }).optional(),
@@ -31,17 +31,17 @@ const peerStatement = z.strictObject({
 export type PeerStatement = z.infer<typeof peerStatement>;
 
 /** POST /peer/v1/offer: offers statement ids. The response lists those that the receiver lacks. */
-export const offerBody = z.strictObject({ ids: z.array(statementIdField).max(1000) });
+export const offerBody = z.object({ ids: z.array(statementIdField).max(1000) });
 export const offerResponse = z.object({ wanted: z.array(statementIdField).max(1000) });
 
 /** POST /peer/v1/push */
-export const pushBody = z.strictObject({ statements: z.array(peerStatement).max(256) });
+export const pushBody = z.object({ statements: z.array(peerStatement).max(256) });
 export const pushResponse = z.object({
   results: z.array(z.object({ id: z.string(), accepted: z.boolean(), code: z.string().optional() })),
 });
 
 /** POST /peer/v1/pull: the shared statements after a cursor, which is an index into the responder's log. */
-export const pullBody = z.strictObject({ after: z.int().min(0), limit: z.int().min(1).max(256) });
+export const pullBody = z.object({ after: z.int().min(0), limit: z.int().min(1).max(256) });
 export const pullResponse = z.object({
   statements: z.array(peerStatement),
   /** Cursor for the next request. */
@@ -61,7 +61,7 @@ export const MAX_KNOWN_IDS = 1000;
  * POST /peer/v1/bearing: a quorum read. Fetches the statements on a claim and a backup that the requester lacks, before
  * it tickets or releases. The response is that of a pull, with the responder's own cursor.
  */
-export const quorumReadBody = z.strictObject({
+export const quorumReadBody = z.object({
   claimId: statementIdField,
   backupId: backupIdField,
   manifestId: statementIdField,
@@ -72,7 +72,7 @@ export const quorumReadBody = z.strictObject({
 export type QuorumReadBody = z.infer<typeof quorumReadBody>;
 
 /** POST /peer/v1/parcel: delivers an enrolment to a guardian that the owner did not reach. The payload C follows. */
-export const deliveryHead = z.strictObject({
+export const deliveryHead = z.object({
   manifest: envelopeTextField,
   epochPart: envelopeTextField,
   policy: envelopeTextField,
@@ -87,16 +87,16 @@ export type DeliveryBody = DeliveryHead & { readonly payload: Uint8Array };
 export const deliveryResponse = z.object({ receipt: envelopeTextField });
 
 /** POST /peer/v1/reshare/content: fetches out-of-band data by its digest or Merkle root. */
-export const reshareContentBody = z.strictObject({ name: digestField });
+export const reshareContentBody = z.object({ name: digestField });
 export const reshareContentResponse = z.object({ text: z.string() });
 
 /** POST /peer/v1/reshare/backups: as many backups as fit, without shares, for a guardian that has none of them. */
-export const backupCopiesBody = z.strictObject({ manifestIds: z.array(statementIdField).min(1).max(256) });
-export const backupCopy = z.strictObject({
+export const backupCopiesBody = z.object({ manifestIds: z.array(statementIdField).min(1).max(256) });
+export const backupCopy = z.object({
   manifest: envelopeTextField,
   /** One per epoch, oldest first; each is signed by the owner or certified. */
   epochParts: z.array(z.string().max(LIMITS.statementBytes)).min(1).max(1000),
-  /** The policy named in the commit's receipts. A format 1 node sends the backup's first policy instead. */
+  /** The policy named in the commit's receipts. */
   policy: envelopeTextField,
   policyParcels: perGuardian({ sealed: sealedField }),
   /** The content key of the newest policy's plan, sealed to the requester; null without a plan. */
@@ -109,44 +109,12 @@ export const backupCopy = z.strictObject({
 export type BackupCopy = z.infer<typeof backupCopy>;
 export const backupCopiesResponse = z.object({ copies: z.array(backupCopy).max(256) });
 
-/** POST /peer/v1/reshare/histories: the records of backups, unsigned, for nodes of an earlier release. */
-export const historiesBody = z.strictObject({
-  backupIds: z.array(backupIdField).max(64),
-  /** Entries of the first backup that the asking node has from earlier responses. */
-  skip: z.int().min(0),
-});
-export type HistoriesBody = z.infer<typeof historiesBody>;
-const historyEntry = z.object({
-  text: envelopeTextField,
-  /** Omitted if they have been erased. */
-  parcels: perGuardian({ sealed: sealedField }).optional(),
-  /** False for a policy that came with a version. */
-  shared: z.boolean(),
-  receivedAt: timestampField,
-  /** The content key of a policy's plan, sealed to the requester. */
-  planKey: sealedField.nullable(),
-});
-export type HistoryEntry = z.infer<typeof historyEntry>;
-const backupHistory = z.object({
-  /** The owner key in force; null when the guardian does not know the backup. */
-  ownerKey: signingKeyField.nullable(),
-  entries: z.array(historyEntry),
-});
-export type BackupHistory = z.infer<typeof backupHistory>;
-export const historiesResponse = z.object({
-  /** One for each requested backup, in order, as far as they fit in the response. */
-  histories: z.array(backupHistory).max(64),
-  /** Whether the last one has more entries. */
-  isCut: z.boolean(),
-});
-export type HistoriesResponse = z.infer<typeof historiesResponse>;
-
 /** POST /peer/v1/reshare/payload: a chunk of the payload C, from a byte offset. */
-export const payloadPieceBody = z.strictObject({ manifestId: statementIdField, from: z.int().min(0) });
+export const payloadPieceBody = z.object({ manifestId: statementIdField, from: z.int().min(0) });
 export const payloadPieceResponse = z.object({ bytes: z.string().max(4_000_000), length: z.int().min(0) });
 
 /** POST /peer/v1/reshare/people: the identities in claims, joins and death notices, sealed to the requester. */
-export const namedPeopleBody = z.strictObject({ after: z.int().min(0) });
+export const namedPeopleBody = z.object({ after: z.int().min(0) });
 export const namedPeopleResponse = z.object({
   people: z.array(z.object({ statementId: statementIdField, sealed: sealedField })).max(256),
   /** Cursor of the next page; null after the last. */
@@ -154,23 +122,23 @@ export const namedPeopleResponse = z.object({
 });
 
 /** POST /peer/v1/reshare/parts: the number of batches for which the guardian has computed its new shares. */
-export const resharePartsBody = z.strictObject({ reshareId: statementIdField });
+export const resharePartsBody = z.object({ reshareId: statementIdField });
 export const resharePartsResponse = z.object({ batches: z.int().min(0) });
 
 /** POST /peer/v1/reshare/consent: whether the guardian's operator has agreed to leave these backups behind. */
-export const reshareConsentBody = z.strictObject({
+export const reshareConsentBody = z.object({
   reshareId: statementIdField,
   manifestIds: z.array(statementIdField).max(MAX_LEFT_BEHIND),
 });
 export const reshareConsentResponse = z.object({ isGiven: z.boolean() });
 
 /** POST /peer/v1/notices: whether the guardian is mailing owners and executors about this epoch or a later one. */
-export const changeNotificationsBody = z.strictObject({ epoch: epochField });
+export const changeNotificationsBody = z.object({ epoch: epochField });
 export const changeNotificationsResponse = z.object({ status: z.enum(['idle', 'sending', 'done']) });
 export type ChangeNotificationsStatus = z.infer<typeof changeNotificationsResponse>['status'];
 
 /** POST /peer/v1/claim-mail: what the guardian knows about the mail to one claimant. It holds no address. */
-export const claimMailBody = z.strictObject({ claimId: statementIdField });
+export const claimMailBody = z.object({ claimId: statementIdField });
 export const claimMailResponse = z.object({
   /** Whether the guardian has a mail server and the claimant's address. */
   canSend: z.boolean(),
@@ -188,20 +156,20 @@ export const claimMailResponse = z.object({
       }),
     )
     .max(LIMITS.backupsPerClaim),
-  /** True if the guardian releases nothing for now, so that its dates are only lower bounds. Older nodes leave it out. */
+  /** Present while the guardian releases nothing, so that its dates are only lower bounds. */
   hasRecordGap: z.boolean().optional(),
 });
 export type ClaimMailResponse = z.infer<typeof claimMailResponse>;
 
 /** POST /peer/v1/reshare/seat: the guardian's card, with fresh keys, for a future epoch. */
-export const nextEpochKeysBody = z.strictObject({ epoch: epochField });
+export const nextEpochKeysBody = z.object({ epoch: epochField });
 export const nextEpochKeysResponse = z.object({ card: envelopeTextField, announcement: envelopeTextField });
 
 /**
  * POST /ceremony/v1/reshare/invitation: invites a node to join. It is repeated: first to collect the node's signature,
  * then with the agreed config until the node has joined.
  */
-export const invitationBody = z.strictObject({
+export const invitationBody = z.object({
   membership: membershipRecord,
   proposal: envelopeTextField,
   /** URL announcements of the guardians of both epochs. */
@@ -211,7 +179,7 @@ export const invitationBody = z.strictObject({
 export type InvitationBody = z.infer<typeof invitationBody>;
 export const peerInvitationResponse = z.object({
   /** The node's signature on the successor config; empty until its operator accepts. */
-  signatures: z.array(z.strictObject({ key: signingKeyField, signature: signatureField })).max(1),
+  signatures: z.array(z.object({ key: signingKeyField, signature: signatureField })).max(1),
   isJoined: z.boolean(),
 });
 export type PeerInvitationResponse = z.infer<typeof peerInvitationResponse>;
@@ -230,22 +198,22 @@ export const helloResponse = z.object({
   sealed: z.literal(true).optional(),
   /** Set if the node cannot take new backups and claims: DISK_FULL, DATABASE_READ_ONLY, DATABASE_UNAVAILABLE or NOT_ACTING. */
   unready: z.string().optional(),
-  /** Whether the node releases, and from when. Absent up to 0.16, and without a federation. An unknown state is not `ready`. */
+  /** Whether the node releases, and from when. Absent without a federation. An unknown state is not `ready`. */
   releases: z.object({ state: z.string(), notBefore: timestampField.nullable() }).optional(),
 });
 export type HelloResponse = z.infer<typeof helloResponse>;
 
 /** POST /ceremony/v1/proposal: a config signed by its proposer, with every member's URL announcement. */
-export const proposalBody = z.strictObject({
+export const proposalBody = z.object({
   config: envelopeTextField,
   announcements: z.array(envelopeTextField).min(1).max(50),
 });
 /** POST /ceremony/v1/signatures: the config with the sender's signatures, and in response with the receiver's. */
-export const ceremonySignaturesBody = z.strictObject({ config: envelopeTextField });
+export const ceremonySignaturesBody = z.object({ config: envelopeTextField });
 export const ceremonyResponse = z.object({ config: envelopeTextField });
 
 /** POST /ceremony/v1/preflight: asks a node for its time and whether it reaches the config's other members. */
-export const preflightBody = z.strictObject({ configId: statementIdField });
+export const preflightBody = z.object({ configId: statementIdField });
 export const preflightResponse = z.object({
   time: timestampField,
   protocolVersion: z.int(),

@@ -10,5 +10,5 @@ export const rehearsalQueryResponse = z.object({
 });
 
 /** POST /peer/v1/rehearsal-mail */
-export const rehearsalMailBody = z.strictObject({ digest: digestField });
+export const rehearsalMailBody = z.object({ digest: digestField });
 export const rehearsalMailResponse = z.object({ isSent: z.boolean() });

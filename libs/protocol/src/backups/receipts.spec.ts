@@ -12,14 +12,7 @@ import {
   seededRng,
 } from './enrolment.fixture.js';
 import { reshared, restored } from '../membership/members.fixture.js';
-import {
-  requireNamedParcels,
-  signCommit,
-  verifyCommit,
-  verifyReceipt,
-  type BackupVersion,
-  isCommitWithoutSpare,
-} from './receipts.js';
+import { requireNamedParcels, signCommit, verifyCommit, verifyReceipt, type BackupVersion } from './receipts.js';
 import { sealBackup, type SealedBackup } from './seal-backup.js';
 import { parseEnvelopeOf, signStatement } from '../statements/envelope.js';
 import { hasFreshReceipts } from './succession.js';
@@ -78,16 +71,10 @@ describe.each(settings)('when a version is committed in epoch $epoch', ({ federa
       );
     }
   });
-  it('accepts version 1 with q receipts, and finds no spare in it even if receipts repeat', () => {
+  it('accepts version 1 with q receipts, and counts a repeated receipt once', () => {
     const quorum = indexes.slice(0, config.size.approvalThreshold);
-    const { holders, body } = verifyCommit(
-      commitWithReceipts(receipts([...quorum, ...quorum])),
-      membership,
-      expected(),
-    );
+    const { holders } = verifyCommit(commitWithReceipts(receipts([...quorum, ...quorum])), membership, expected());
     expect(holders).toEqual(quorum);
-    const bodies = [body, commitOf(quorum).body, commitOf(indexes.slice(0, fewest)).body];
-    expect(bodies.map((each) => isCommitWithoutSpare(each, membership))).toEqual([true, true, false]);
   });
   it('finds a commit without a spare fresh only while all its receipts are', () => {
     const later = indexes

@@ -141,13 +141,6 @@ export function requireNamedParcels(
   }
 }
 
-/** Whether a verified commit has too few receipts for a spare. Releases before 0.13 reject such a commit. */
-export function isCommitWithoutSpare({ epoch, receipts }: Body<'commit'>, membership: Membership): boolean {
-  const holders = new Set(receipts.map((text) => parseEnvelopeOf(text, 'receipt').body.signer.index));
-  const config = membership.findEpoch(epoch);
-  return config !== null && holders.size < config.size.minReceipts;
-}
-
 function requireReceipts(got: number, needed: number): void {
   if (got < needed)
     throw new ProtocolError('RECEIPTS_TOO_FEW', `commit needs receipts from at least ${needed} guardians, got ${got}`);

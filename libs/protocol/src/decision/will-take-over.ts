@@ -24,17 +24,12 @@ const hasEnded = (claim: ClaimState, will: ClaimedWill, now: number): boolean =>
   ['rejected', 'expired'].includes(claim.status) ||
   hasExpiredFor(claim, will.state, now);
 
-/**
- * A node accepts a claimant's take-over only if this is `ready` (promises 2, 3 and 8).
- *
- * @param isSupported - whether every guardian runs a release that takes over wills
- */
-export function willStatusOf(claim: ClaimState, will: ClaimedWill, now: number, isSupported = true): WillStatus {
+/** A node accepts a claimant's take-over only if this is `ready` (promises 2, 3 and 8). */
+export function willStatusOf(claim: ClaimState, will: ClaimedWill, now: number): WillStatus {
   if (will.takenBy !== null) return 'taken-over';
   if (will.deletedAt !== null) return 'deleted';
   if (hasEnded(claim, will, now)) return 'expired';
   if (will.vetoedBy.length > 0) return 'vetoed';
-  if (!isSupported) return 'unsupported';
   if (will.readyAt !== null && claim.approvedAt !== null) return now < will.readyAt ? 'waiting' : 'ready';
   if (will.link === 'backup') return 'needs-approvals';
   return will.link === null && will.hasBackup ? 'needs-backup' : 'needs-meeting';

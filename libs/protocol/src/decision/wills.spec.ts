@@ -373,11 +373,6 @@ describe('the take-over of a will', () => {
       expect(followsWillTakeOver(state, wills[0]!, now)).toBe(false);
     }
   });
-
-  it('waits until every guardian supports it', () => {
-    const { state, wills } = recovered().claim.derive();
-    expect(willStatusOf(state, wills[0]!, END, false)).toBe('unsupported');
-  });
 });
 
 describe('a will that nobody has opened', () => {

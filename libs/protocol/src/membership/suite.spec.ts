@@ -13,7 +13,6 @@ import { sealToEach } from '../encryption/attached-parcels.js';
 import { sealTo } from '../encryption/hpke-seal.js';
 import { sealParcel } from '../encryption/parcel.js';
 import { LIMITS } from '../limits.js';
-import { supportsFeature } from './features.js';
 import { upgraded } from './kem-keys.fixture.js';
 import { withKemKeys } from './kem-keys.js';
 import {
@@ -53,7 +52,7 @@ describe("a config's suite", () => {
 
   it("leaves the card's version readable", () => {
     const { card } = members[0]!;
-    expect([cardVersionOf(card), supportsFeature(card.body.softwareVersion, 'rehearsal')]).toEqual(['0.10.10', true]);
+    expect(cardVersionOf(card)).toBe('0.10.10');
   });
 });
 

@@ -8,7 +8,7 @@ import { openSealed, sealTo, type SealContext } from '../encryption/hpke-seal.js
 import { digestField, kemKeyField, statementIdField } from '../statements/fields.js';
 
 /** POST /peer/v1/reshare/answer. `key` is a one-time X-Wing key, which the signature of the request covers. */
-export const sealedAnswerBody = z.strictObject({ reshareId: statementIdField, digest: digestField, key: kemKeyField });
+export const sealedAnswerBody = z.object({ reshareId: statementIdField, digest: digestField, key: kemKeyField });
 export type SealedAnswerBody = z.infer<typeof sealedAnswerBody>;
 export const sealedAnswerResponse = z.object({ sealed: z.string() });
 

@@ -5,6 +5,7 @@ import { DEFAULT_INHERITANCE, EMPTY_PLAN } from '@wardkeep/protocol/internal';
 import { waitFor, type Answer, type RunningFederation } from '../../harness/index.js';
 import { caseOn, claimAs, newIdentity, untilApproved, untilReleasable } from './people.js';
 import type { SharedTime } from './shared-time.js';
+import { storeUndatedOverride } from './undated-override.js';
 
 export const DAY = 86_400_000;
 export const MEMORABLE = 'the blue boat at Arosa';
@@ -66,9 +67,10 @@ export async function stealPhone(
       );
   };
   if (override !== 'none') {
-    const since = override === 'undated' ? undefined : phone.clock.now() - (override === 'exact' ? 1 : 101) * DAY;
+    const since = phone.clock.now() - (override === 'exact' ? 1 : 101) * DAY;
     const body = { backupId, identity, method: 'in-person', documents: ['passport'], since };
-    for (const index of [1, 2]) await federation.at(index).post(`/admin/v1/cases/${claimId}/override`, body);
+    if (override === 'undated') await storeUndatedOverride(federation, phone.clock, claimId, backupId);
+    else for (const index of [1, 2]) await federation.at(index).post(`/admin/v1/cases/${claimId}/override`, body);
     await untilItem('the overrides to spread', ({ overriddenAt }) => typeof overriddenAt === 'number');
   }
   await time.pass(days * DAY);

@@ -102,7 +102,7 @@ export default function FederationPage(): React.JSX.Element {
             <Text fw={600}>{t('federation.fingerprint')}</Text>
             <PublicWords kind="fingerprint" words={found.config.fingerprint} label={t('federation.fingerprint')} />
           </SectionCard>
-          <SuiteSection config={found.config} lacking={found.lackingSuite2 ?? []} isAdmin={isAdmin} />
+          <SuiteSection config={found.config} isAdmin={isAdmin} />
           <ReshareSection />
           <TermsSection config={found.config} isAdmin={isAdmin} />
           <ConfigHistory />

@@ -1,6 +1,6 @@
 import { Badge, Group, Stack, Text } from '@mantine/core';
 import { outageCauseOf, type PeerView } from '@wardkeep/operator';
-import { LIMITS } from '@wardkeep/protocol/internal';
+import { isBelowFloor, LIMITS, VERSION_FLOOR } from '@wardkeep/protocol/internal';
 import { Hint, Icon, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Facts } from '../../shell/facts.js';
@@ -85,6 +85,9 @@ export function PeerRow(props: {
           </Group>
         </Group>
         <Facts facts={facts} />
+        {isBelowFloor(peer.softwareVersion) ? (
+          <Text size="sm">{t('peer.behind', { name: peer.name, version: VERSION_FLOOR })}</Text>
+        ) : null}
         {peer.problem === 'KEYS_OUTDATED' ? <Text size="sm">{t('peer.outdatedKeysText')}</Text> : null}
         {peer.reachable === true && peer.problem !== null ? (
           <Text size="sm">{t(`conditions.causes.${outageCauseOf(peer.problem)}`, { name: peer.name })}</Text>

@@ -11,14 +11,11 @@ import { isUnderWay } from './reshare-progress.js';
 
 interface Props {
   readonly config: ConfigView;
-  /** Indexes of the guardians that must upgrade first. */
-  readonly lacking: readonly number[];
   readonly isAdmin: boolean;
 }
 
-function SwitchSuite({ config, lacking, isAdmin }: Props): React.JSX.Element {
+function SwitchSuite({ isAdmin }: Pick<Props, 'isAdmin'>): React.JSX.Element {
   const { t } = useTranslation();
-  const format = useFormat();
   const navigate = useNavigate();
   const running = useAdminQuery('reshares').data?.reshares.find(isUnderWay);
   const propose = useAction('proposeReshare', {
@@ -26,9 +23,7 @@ function SwitchSuite({ config, lacking, isAdmin }: Props): React.JSX.Element {
     done: t('reshare.proposed'),
     onDone: () => void navigate('/renewal'),
   });
-  const names = config.guardians.filter(({ index }) => lacking.includes(index)).map(({ name }) => name);
   if (running !== undefined) return <Text>{t(running.switchesSuite === true ? 'suite.switching' : 'suite.busy')}</Text>;
-  if (names.length > 0) return <Text>{t('suite.upgrade', { names: format.list(names) })}</Text>;
   if (!isAdmin) return <Text>{t('reshare.onlyAdmin')}</Text>;
   return (
     <>
@@ -66,7 +61,7 @@ export function SuiteSection(props: Props): React.JSX.Element {
           ]}
         />
       )}
-      {hasSuite2 || findSelf(props.config) === undefined ? null : <SwitchSuite {...props} />}
+      {hasSuite2 || findSelf(props.config) === undefined ? null : <SwitchSuite isAdmin={props.isAdmin} />}
       <Hint>{t('suite.limits')}</Hint>
     </SectionCard>
   );

@@ -1,7 +1,13 @@
 // @tier full
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { doubtsAboutDate, overrideRequest } from '@wardkeep/operator';
-import { type BuiltClaim, digestField, type SealedBackup } from '@wardkeep/protocol/internal';
+import {
+  type BuiltClaim,
+  backupIdField,
+  digestField,
+  signingKeyField,
+  type SealedBackup,
+} from '@wardkeep/protocol/internal';
 import { IDENTITY, keyOf, OPERATOR, START, textOf } from '../../testing/claimants.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 import { describeOnBothEngines } from '../../testing/databases.js';
@@ -10,7 +16,7 @@ import { DismissalService } from '../claims/pause/dismissal.service.js';
 import { ClaimSettlementService } from '../claims/status/claim-settlement.service.js';
 import { OverrideRevocationService } from '../claims/voting/override-revocation.service.js';
 import { heirsProgressOf } from '../inheritance/claim-progress.js';
-import { FeatureService } from '../peers/feature.service.js';
+import { FederationService } from '../membership/federation.service.js';
 import { CaseTasksService } from './case-tasks.service.js';
 import { KeyHistoryService } from './key-history.service.js';
 import { KeyQuestionsService } from './key-questions.service.js';
@@ -30,11 +36,8 @@ describeOnBothEngines('a case about a stolen key', (databases) => {
   let sealed: SealedBackup;
   let built: BuiltClaim;
   let backupId: string;
-  let lacking: number[];
   beforeEach(async () => {
     node = await buildRecoveryNode(await databases.open());
-    lacking = [];
-    jest.spyOn(node.get(FeatureService), 'listLacking').mockImplementation(async () => lacking);
     const versions = [
       [NAMED, leftTo(NOTARY, HEIR)],
       [NAMED + DAY, leftTo(NOTARY, HEIR)],
@@ -179,21 +182,22 @@ describeOnBothEngines('a case about a stolen key', (databases) => {
     });
   });
 
-  it('offers no date and no revocation until every guardian has upgraded', async () => {
+  it('offers to revoke an undated override', async () => {
     await approve();
     for (const index of node.quorum)
       await node.takeAs(index, 'override', { claimId: built.claim.id, backupId, ownerKey });
-    lacking = [2];
-    expect((await history()).isDated).toBe(false);
     const standing = { since: null, isOldRule: true };
-    expect((await shown()).overriddenKeys).toMatchObject([{ standing, mayRevoke: false, toOverride: null }]);
-    lacking = [];
     expect((await shown()).overriddenKeys).toMatchObject([{ standing, mayRevoke: true }]);
   });
 
   it('asks a guardian who gave no date again once a colleague has signed one', async () => {
     await approve();
-    await sign({});
+    const undated = await node.get(FederationService).sign('override', {
+      claimId: built.claim.id,
+      backupId: backupIdField.parse(backupId),
+      ownerKey: signingKeyField.parse(ownerKey),
+    });
+    await node.statements.publish(undated);
     expect(await waiting()).toEqual([]);
     await signAs(node.quorum[0]!, STOLEN);
     expect(await waiting()).toEqual(['override']);

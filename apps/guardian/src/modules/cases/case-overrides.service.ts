@@ -23,7 +23,6 @@ import { Database } from '../../platform/database/index.js';
 import type { ClaimSnapshot, ItemSnapshot } from '../claims/status/claim-snapshot.js';
 import { OverrideRecordService } from '../claims/status/override-record.service.js';
 import { mayOverrideKey, planOverride } from '../claims/voting/own-overrides.js';
-import { FeatureService } from '../peers/feature.service.js';
 import { decisionOf, hasEnded } from './decision-views.js';
 import { KeyHistoryService } from './key-history.service.js';
 import { type AskedQuestion, KeyQuestionsService } from './key-questions.service.js';
@@ -36,7 +35,6 @@ export class CaseOverridesService {
   constructor(
     private readonly db: Database,
     private readonly clock: Clock,
-    private readonly features: FeatureService,
     private readonly histories: KeyHistoryService,
     private readonly questions: KeyQuestionsService,
     private readonly records: OverrideRecordService,
@@ -54,8 +52,6 @@ export class CaseOverridesService {
     self: number | undefined,
   ): Promise<Pick<CaseView, 'overriddenKeys' | 'otherOverrides' | 'formerKeys' | 'keyQuestions'>> {
     const keys = await this.listKeys(snapshot);
-    const isSupported =
-      keys.length > 0 && self !== undefined && (await this.features.listLacking('datedOverrides')).length === 0;
     const named = ({ guardian, since }: Omit<CaseKey['signatures'][number], 'name'>) => {
       const name = snapshot.membership.current.guardians.find(({ index }) => index === guardian)?.name ?? '';
       return { guardian, name, since };
@@ -68,13 +64,13 @@ export class CaseOverridesService {
         backupIds: [backupId],
         signatures: signatures.map(named),
         revocations: revocations.map(named),
-        mayRevoke: isSupported && standing !== null && !hasRevoked,
-        toOverride: isSupported ? this.findScope(key, snapshot, self) : null,
+        mayRevoke: self !== undefined && standing !== null && !hasRevoked,
+        toOverride: this.findScope(key, snapshot, self),
         tasks: this.tasksOf(key, snapshot, self).map(({ kind }) => kind),
       };
     });
     const others = [...snapshot.backups, ...snapshot.wills].flatMap((item) => this.othersOn(item, snapshot, self));
-    const formerKeys = await this.listFormerKeys(snapshot, self);
+    const formerKeys = this.listFormerKeys(snapshot, self);
     const keyQuestions = (await this.questions.list(snapshot)).map(({ occasion, ...question }) => {
       // Programs override the first item, and one signature may not cover the others.
       const backupIds = [...new Set([...unsignedItemsOf(question, snapshot, self), ...question.backupIds])];
@@ -126,12 +122,9 @@ export class CaseOverridesService {
   }
 
   /** The owner may notice a thief's changes only after her new key has taken over. */
-  private async listFormerKeys(
-    snapshot: ClaimSnapshot,
-    self: number | undefined,
-  ): Promise<NonNullable<CaseView['formerKeys']>> {
+  private listFormerKeys(snapshot: ClaimSnapshot, self: number | undefined): NonNullable<CaseView['formerKeys']> {
     const items = new Map([...snapshot.backups, ...snapshot.wills].map((item) => [item.backupId, item]));
-    const found = [...items].flatMap(([backupId, item]) => {
+    return [...items].flatMap(([backupId, item]) => {
       const begun = snapshot.facts.overrides.filter((each) => each.backupId === backupId);
       const shown = [item.row.owner_key, ...item.vetoedBy, ...begun.map(({ ownerKey }) => ownerKey)];
       return [...new Map(item.policies.map(({ body, receivedAt }) => [body.signer.key, receivedAt]))]
@@ -144,7 +137,6 @@ export class CaseOverridesService {
         }))
         .filter(({ toOverride }) => toOverride !== null);
     });
-    return found.length > 0 && (await this.features.listLacking('datedOverrides')).length === 0 ? found : [];
   }
 
   /** The earliest date of each other claim's override on an item. */

@@ -122,7 +122,7 @@ describeOnBothEngines('when cases have tasks for a guardian', (databases) => {
       ownerKey: sealed.manifest.body.signer.key,
     });
     expect(await seen(built)).toBe('vetoed override');
-    await node.overrides.override(claimId, { backupId: idOf(sealed), ...MET }, OPERATOR);
+    await node.overrides.override(claimId, { backupId: idOf(sealed), since: 0, ...MET }, OPERATOR);
     expect(await seen(built)).toBe('vetoed');
   });
 

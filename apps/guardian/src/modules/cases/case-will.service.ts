@@ -6,7 +6,6 @@ import { PlanService } from '../backups/policies/plan.service.js';
 import { type ClaimSnapshot, findApproval, type WillSnapshot } from '../claims/status/claim-snapshot.js';
 import { findUnsignedOverride } from '../claims/voting/own-overrides.js';
 import { FederationService } from '../membership/federation.service.js';
-import { FeatureService } from '../peers/feature.service.js';
 import { contactOf, identityView } from './identity-view.js';
 
 const MATCHABLE: readonly CaseWill['status'][] = ['needs-backup', 'needs-meeting', 'vetoed', 'deleted'];
@@ -17,18 +16,16 @@ export class CaseWillService {
   constructor(
     private readonly clock: Clock,
     private readonly federation: FederationService,
-    private readonly features: FeatureService,
     private readonly plans: PlanService,
   ) {}
 
   /** Empty before q approvals: anyone can open a claim, and a plan names other people. */
   async list(snapshot: ClaimSnapshot): Promise<CaseWill[]> {
     if (snapshot.state.approvedAt === null || snapshot.wills.length === 0) return [];
-    const isSupported = (await this.features.listLacking('willTakeOver')).length === 0;
-    return Promise.all(snapshot.wills.map((will) => this.describe(will, snapshot, isSupported)));
+    return Promise.all(snapshot.wills.map((will) => this.describe(will, snapshot)));
   }
 
-  private async describe(will: WillSnapshot, snapshot: ClaimSnapshot, isSupported: boolean): Promise<CaseWill> {
+  private async describe(will: WillSnapshot, snapshot: ClaimSnapshot): Promise<CaseWill> {
     const { backupId, backupVersion, enrolledAt, deletedAt, readyAt, overriddenAt, policies, matchedBy } = will;
     const { claim, membership, state } = snapshot;
     const now = this.clock.now();
@@ -38,7 +35,7 @@ export class CaseWillService {
     const distinct = (texts: readonly string[]): string[] => [...new Set(texts)].filter((text) => text !== '');
     const joined = (texts: readonly string[]): string | null => distinct(texts).join(' / ') || null;
     const self = this.federation.findSelf(membership.current)?.index;
-    const status = willStatusOf(state, will, now, isSupported);
+    const status = willStatusOf(state, will, now);
     const isUnmatched = self !== undefined && findApproval(snapshot, self) !== undefined && !matchedBy.includes(self);
     const guardians = membership.chain.flatMap(({ config }) => config.guardians);
     return {

@@ -24,7 +24,6 @@ import { findBody, findHeader } from '../backups/storage/stored-backup.js';
 import { type ClaimSnapshot, findApproval } from '../claims/status/claim-snapshot.js';
 import { ClaimStatusService } from '../claims/status/claim-status.service.js';
 import { FederationService } from '../membership/federation.service.js';
-import { FeatureService } from '../peers/feature.service.js';
 import { StatementRepository, type StatementRow } from '../statements/statement.repository.js';
 import { contactOf, identityView } from './identity-view.js';
 
@@ -41,7 +40,6 @@ export class KeyHistoryService {
     private readonly db: Database,
     private readonly clock: Clock,
     private readonly federation: FederationService,
-    private readonly features: FeatureService,
     private readonly claimStatus: ClaimStatusService,
     private readonly statements: StatementRepository,
     private readonly versions: BackupRepository,
@@ -52,7 +50,6 @@ export class KeyHistoryService {
   async get(claimId: string, ownerKey: string): Promise<KeyHistory> {
     const snapshot = await this.claimStatus.get(this.db, claimId);
     const self = this.federation.findSelf(snapshot.membership.current);
-    const isDated = self !== null && (await this.features.listLacking('datedOverrides')).length === 0;
     const death = self === null ? undefined : findApproval(snapshot, self.index)?.statement.body.death;
     return {
       acts: await this.describeActs(snapshot, ownerKey),
@@ -60,8 +57,7 @@ export class KeyHistoryService {
         otherKeys: await this.listOtherKeys(snapshot, ownerKey),
         hasOtherNames: await this.hasOtherNames(snapshot, ownerKey),
       }),
-      isDated,
-      earliestSince: death === undefined ? null : Date.parse(death.date) - (isDated ? EARLIEST_ZONE_MS : 0),
+      earliestSince: death === undefined ? null : Date.parse(death.date) - EARLIEST_ZONE_MS,
       diedOn: death?.date ?? null,
       now: this.clock.now(),
     };

@@ -32,10 +32,6 @@ export const claimProblem = defineProblems({
   CLAIMS_FULL: 503,
   /** Guardians met the person alive after that date of death. Reject the claim, or record a namesake or an impostor. */
   DEATH_BEFORE_MEETING: 409,
-  /** A namesake or an impostor can be recorded only once every guardian runs 0.12 or later. */
-  OTHER_PERSON_UNSUPPORTED: 409,
-  /** A death can be confirmed after a vote only once every guardian runs 0.7 or later. */
-  DEATH_CHECK_UNSUPPORTED: 409,
   /** This death was already reported recently. */
   DEATH_KNOWN: 409,
   /** An approval of an inheritance claim must state how the death was verified. */
@@ -70,8 +66,6 @@ export const claimProblem = defineProblems({
   JOINS_FULL: 409,
   /** Fewer heirs have joined than the owner requires. */
   JOINS_TOO_FEW: 403,
-  /** A name can be confirmed after a vote only once every guardian runs 0.6 or later. */
-  NAMES_UNSUPPORTED: 409,
   /** The node is not ready, or its record of this backup or claim is incomplete. */
   NOT_ACTING: 503,
   /** The claim does not have enough approvals. */
@@ -84,14 +78,10 @@ export const claimProblem = defineProblems({
   NOTES_FULL: 409,
   /** The owner key has done nothing that an override would undo. */
   NOTHING_TO_OVERRIDE: 409,
-  /** A recovery's override can have a date, and an override can be adopted or revoked, only once every guardian runs 0.12 or later. */
-  OVERRIDE_DATES_UNSUPPORTED: 409,
   /** No guardian has overridden this owner key under the claim. */
   OVERRIDE_NOT_FOUND: 404,
   /** The claim cannot take over this will now. A claim query gives the reason. */
   WILL_NOT_READY: 403,
-  /** A guardian runs a release in which a recovery cannot take over wills. */
-  WILLS_UNSUPPORTED: 409,
   /** The owner has not been inactive for as long as the policy requires. */
   OWNER_NOT_SILENT: 403,
   /** The claim has no pause or rejection with this id. */
@@ -100,8 +90,6 @@ export const claimProblem = defineProblems({
   PAUSE_LINK_INVALID: 403,
   /** The node has stored the pause, but fewer than n − q + 1 guardians have confirmed it. It keeps trying. */
   PAUSE_UNCONFIRMED: 503,
-  /** A claim can be paused only once n − q + 1 guardians run 0.12 or later. */
-  PAUSE_UNSUPPORTED: 409,
   /** No person with this id has joined the claim. */
   PERSON_NOT_FOUND: 404,
   /** Only guardians can open practice claims. */

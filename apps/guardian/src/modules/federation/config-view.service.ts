@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { ConfigHistoryResponse, ConfigView, FederationStatus, ProposalView } from '@wardkeep/operator';
+import type { ConfigHistoryResponse, ConfigView, ProposalView } from '@wardkeep/operator';
 import {
   cardVersionOf,
   findKemDigest,
@@ -15,7 +15,6 @@ import { AnnouncementRepository } from '../membership/announcement.repository.js
 import { ConfigRepository, type StoredConfig } from '../membership/config.repository.js';
 import { FederationService } from '../membership/federation.service.js';
 import { OwnCardService } from '../membership/own-card.service.js';
-import { FeatureService } from '../peers/feature.service.js';
 import { PreflightService } from './ceremony/preflight.service.js';
 
 /** Unauthenticated clients can send proposals, so only this many get a preflight. */
@@ -30,7 +29,6 @@ export class ConfigViewService {
     private readonly configs: ConfigRepository,
     private readonly preflight: PreflightService,
     private readonly announcements: AnnouncementRepository,
-    private readonly features: FeatureService,
   ) {}
 
   /** @returns Every config of the chain, newest first. */
@@ -52,11 +50,6 @@ export class ConfigViewService {
     const stored = await this.configs.list();
     const tried = stored.filter(({ status }) => status === 'signed' || status === 'proposed').slice(-MAX_PREFLIGHTS);
     return Promise.all(stored.map((each) => this.viewProposal(each, withPreflight && tried.includes(each))));
-  }
-
-  /** Lists the guardians that keep the current config from switching to suite 2. */
-  async viewSwitch({ current }: Membership): Promise<Pick<FederationStatus, 'lackingSuite2'>> {
-    return suiteOf(current) === 'wardkeep-1' ? { lackingSuite2: await this.features.listLacking('suite2') } : {};
   }
 
   async viewProposal(stored: StoredConfig, withPreflight = false): Promise<ProposalView> {

@@ -90,8 +90,7 @@ export class FederationStatusService {
       return generation === 1 ? [] : [{ guardian: index, generation, isAttended }];
     });
     const readiness = { ...(await this.#readiness(membership)), ...(await this.#storageFault()) };
-    const lacking = await this.configs.viewSwitch(membership);
-    return { sealed: true, ...readiness, ...lacking, instances, self, config: view, peers, node, windingDown };
+    return { sealed: true, ...readiness, instances, self, config: view, peers, node, windingDown };
   }
 
   /** Renews what `PeerStatusService` knows of the other current guardians. */

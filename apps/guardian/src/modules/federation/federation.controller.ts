@@ -15,7 +15,9 @@ import { FederationService } from '../membership/federation.service.js';
 import { KemKeyRepository } from '../membership/kem-key.repository.js';
 import { WindingDownService } from './winding-down/winding-down.service.js';
 import { SOFTWARE_VERSION } from '../membership/software-version.js';
-import { FeatureService } from '../peers/feature.service.js';
+
+/** Installed clients enrol without a spare, or under a name in its own script, only if nodes list these. */
+const FEATURES = ['noSpare', 'ownScripts'];
 
 /** Serves the membership record and freshness proofs, which clients verify themselves. */
 @Controller()
@@ -26,7 +28,6 @@ export class FederationController {
     private readonly clock: Clock,
     private readonly winding: WindingDownService,
     private readonly kemKeys: KemKeyRepository,
-    private readonly features: FeatureService,
   ) {}
 
   @Route(PUBLIC_API.federation)
@@ -40,7 +41,7 @@ export class FederationController {
       membership: toMembershipRecord(membership),
       announcements: known.map(({ text }) => text),
       ...(windingDown.length === 0 ? {} : { windingDown }),
-      features: await this.features.listShared(),
+      features: FEATURES,
       node: {
         index: this.federation.ownPosition(membership).index,
         softwareVersion: SOFTWARE_VERSION,

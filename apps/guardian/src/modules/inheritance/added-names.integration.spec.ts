@@ -1,5 +1,5 @@
 // @tier ci
-import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
+import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import type { BuiltClaim, SealedBackup } from '@wardkeep/protocol/internal';
 import { originOf } from '@wardkeep/testing';
 import { codeOf, IDENTITY, keyOf, OPERATOR, type VersionChoices } from '../../testing/claimants.fixture.js';
@@ -7,7 +7,7 @@ import { describeOnBothEngines } from '../../testing/databases.js';
 import { APPROVE, DAY, HEIR, heirsOn, INHERITANCE_POLICY, NOTARY } from '../../testing/heirs.fixture.js';
 import { headerOf, type MailingNode, startMailingNode } from '../notifications/mailing-node.fixture.js';
 import type { MailServer } from '../../testing/mail-server.js';
-import { FeatureService } from '../peers/feature.service.js';
+import { BELOW_FLOOR, reportVersion } from '../../testing/versions.fixture.js';
 import { NameConfirmationService } from './name-confirmation.service.js';
 
 const MAIDEN = { ...IDENTITY, surname: 'Sørensen' };
@@ -20,15 +20,12 @@ describeOnBothEngines('when guardians confirm a name of the deceased after their
   let node: MailingNode['node'];
   let heirs: ReturnType<typeof heirsOn>;
   let built: BuiltClaim;
-  let lacking: number[];
 
   beforeEach(async () => {
     mailing = await startMailingNode(await databases.open());
     ({ node } = mailing);
     heirs = heirsOn(node);
     server = await mailing.start();
-    lacking = [];
-    jest.spyOn(node.get(FeatureService), 'listLacking').mockImplementation(async () => lacking);
     built = await heirs.claim(HEIR, { otherNames: [MAIDEN] });
   });
   afterEach(() => mailing.stop());
@@ -116,9 +113,9 @@ describeOnBothEngines('when guardians confirm a name of the deceased after their
     await node.votes.vote(built.claim.id, APPROVE, OPERATOR);
     expect(await confirm(HEIR)).toBe('IDENTITY_MISMATCH');
     expect(await confirm(IDENTITY, (await node.openClaim()).claim.id)).toBe('CLAIM_NOT_JOINED');
-    lacking = [2];
-    expect(await confirm()).toBe('NAMES_UNSUPPORTED');
-    lacking = [];
+    await reportVersion(node, node.quorum, BELOW_FLOOR);
+    expect(await confirm()).toBe('GUARDIAN_OUTDATED');
+    await reportVersion(node, node.quorum);
     expect(await confirm(IDENTITY)).toBe('ok');
     expect(await node.count('statements', "type = 'name-confirmation'")).toBe(0);
     expect([await confirm(), await confirm()]).toEqual(['ok', 'ok']);

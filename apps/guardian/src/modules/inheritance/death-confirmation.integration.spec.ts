@@ -1,12 +1,12 @@
 // @tier full
-import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
+import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import type { BuiltClaim } from '@wardkeep/protocol/internal';
 import { codeOf, OPERATOR } from '../../testing/claimants.fixture.js';
 import { describeOnBothEngines } from '../../testing/databases.js';
 import { APPROVE, DAY, DEATH, heirsOn } from '../../testing/heirs.fixture.js';
 import type { MailServer } from '../../testing/mail-server.js';
 import { headerOf, type MailingNode, startMailingNode } from '../notifications/mailing-node.fixture.js';
-import { FeatureService } from '../peers/feature.service.js';
+import { BELOW_FLOOR, reportVersion } from '../../testing/versions.fixture.js';
 import { DeathConfirmationService } from './death-confirmation.service.js';
 
 describeOnBothEngines('when a guardian who saw a copy confirms the death later', (databases) => {
@@ -85,9 +85,7 @@ describeOnBothEngines('when a guardian who saw a copy confirms the death later',
     expect(await ticket()).toBe('CLAIM_VETOED');
   });
 
-  it('signs once, only for an approver of a live inheritance claim, and once all guardians have upgraded', async () => {
-    let lacking: number[] = [];
-    jest.spyOn(node.get(FeatureService), 'listLacking').mockImplementation(async () => lacking);
+  it('signs once, only for an approver of a live inheritance claim, and with q guardians at the version floor', async () => {
     const confirm = (claimId = built.claim.id) =>
       codeOf(() =>
         node.get(DeathConfirmationService).confirm(claimId, { check: 'issuer', independent: true }, OPERATOR),
@@ -95,10 +93,10 @@ describeOnBothEngines('when a guardian who saw a copy confirms the death later',
     expect(await confirm()).toBe('NOT_APPROVED_HERE');
     await node.votes.vote(built.claim.id, { ...APPROVE, death: { ...DEATH, check: 'copy' as const } }, OPERATOR);
     expect(await confirm((await node.openClaim()).claim.id)).toBe('CLAIM_NOT_JOINED');
-    lacking = [2];
-    expect(await confirm()).toBe('DEATH_CHECK_UNSUPPORTED');
+    await reportVersion(node, node.quorum, BELOW_FLOOR);
+    expect(await confirm()).toBe('GUARDIAN_OUTDATED');
     expect(await node.count('statements', "type = 'death-confirmation'")).toBe(0);
-    lacking = [];
+    await reportVersion(node, node.quorum);
     expect([await confirm(), await confirm()]).toEqual(['ok', 'ok']);
     expect(await node.count('statements', "type = 'death-confirmation'")).toBe(1);
     expect(await node.count('audit_entries', "action = 'case.confirm-death'")).toBe(1);

@@ -9,7 +9,7 @@ import { findApproval, requireDecidable } from '../claims/status/claim-snapshot.
 import { ClaimStatusService } from '../claims/status/claim-status.service.js';
 import { DecisionService } from '../claims/voting/decision.service.js';
 import { FederationService } from '../membership/federation.service.js';
-import { FeatureService } from '../peers/feature.service.js';
+import { VersionFloorService } from '../peers/version-floor.service.js';
 import { ReadinessGuardService } from '../peers/readiness-guard.service.js';
 import { laterChecksOf } from './inheritance-facts.js';
 
@@ -21,7 +21,7 @@ export class DeathConfirmationService {
     private readonly clock: Clock,
     private readonly federation: FederationService,
     private readonly readiness: ReadinessGuardService,
-    private readonly features: FeatureService,
+    private readonly floor: VersionFloorService,
     private readonly claimStatus: ClaimStatusService,
     private readonly decisions: DecisionService,
   ) {}
@@ -29,19 +29,14 @@ export class DeathConfirmationService {
   /**
    * Signs nothing if this guardian has already checked more than a copy.
    *
-   * @throws ProblemError CLAIM_CLOSED, CLAIM_NOT_JOINED, DEATH_CHECK_UNSUPPORTED, NOT_APPROVED_HERE, NOT_ACTING
+   * @throws ProblemError CLAIM_CLOSED, CLAIM_NOT_JOINED, GUARDIAN_OUTDATED, NOT_APPROVED_HERE, NOT_ACTING
    */
   async confirm(claimId: StatementId, { check }: DeathConfirmationRequest, operator: OperatorCaller): Promise<void> {
     await this.readiness.ensure();
     const claim = requireDecidable(await this.claimStatus.getClaim(claimId), this.clock.now());
     if (claim.kind !== 'inheritance')
       throw claimProblem('CLAIM_NOT_JOINED', 'only an inheritance claim reports a death');
-    const lacking = await this.features.listLacking('deathConfirmation');
-    if (lacking.length > 0)
-      throw claimProblem(
-        'DEATH_CHECK_UNSUPPORTED',
-        `guardian ${lacking.join(', ')} must upgrade before a check can be added`,
-      );
+    await this.floor.ensure();
     await this.db.write(async (tx) => {
       const snapshot = await this.claimStatus.get(tx, claimId);
       requireDecidable(snapshot.claim, this.clock.now());

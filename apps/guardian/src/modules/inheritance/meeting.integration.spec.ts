@@ -6,7 +6,7 @@ import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.
 import { describeOnBothEngines } from '../../testing/databases.js';
 import { APPROVE, DAY, DEATH, heirsOn, INHERITANCE_POLICY } from '../../testing/heirs.fixture.js';
 import { CasesService } from '../cases/cases.service.js';
-import { FeatureService } from '../peers/feature.service.js';
+import { BELOW_FLOOR, reportVersion } from '../../testing/versions.fixture.js';
 import { ReadinessGuardService } from '../peers/readiness-guard.service.js';
 import { OtherPersonService } from './other-person.service.js';
 
@@ -14,14 +14,11 @@ describeOnBothEngines('when guardians meet a person who is reported dead', (data
   let node: RecoveryNode;
   let heirs: ReturnType<typeof heirsOn>;
   let sealed: SealedBackup;
-  let lacking: number[];
 
   beforeEach(async () => {
     node = await buildRecoveryNode(await databases.open());
     heirs = heirsOn(node);
     sealed = await node.enrol('ada', undefined, { heirs: INHERITANCE_POLICY });
-    lacking = [];
-    jest.spyOn(node.get(FeatureService), 'listLacking').mockImplementation(async () => lacking);
   });
   afterEach(() => node.stop());
 
@@ -145,13 +142,13 @@ describeOnBothEngines('when guardians meet a person who is reported dead', (data
     expect(await decisionOn(death)).toBe('reject');
   });
 
-  it('rejects, but leaves the date of death to the operator, until every guardian has upgraded', async () => {
-    lacking = [2];
+  it('rejects and checks the date of death, but records no namesake, with fewer than q at the version floor', async () => {
+    await reportVersion(node, node.quorum, BELOW_FLOOR);
     const earlier = await admit(await heirs.claim());
     const recovery = await recover();
     expect(await decisionOn(earlier)).toBe('reject');
     const later = await admit(await heirs.claim());
-    expect(await record(later, recovery)).toBe('OTHER_PERSON_UNSUPPORTED');
-    expect(await approveDeath(later, 9)).toBe('ok');
+    expect(await record(later, recovery)).toBe('GUARDIAN_OUTDATED');
+    expect(await approveDeath(later, 9)).toBe('DEATH_BEFORE_MEETING');
   });
 });

@@ -21,7 +21,6 @@ import { ClaimRepository, type ClaimRow } from '../claims/claim.repository.js';
 import { ClaimFactsService } from '../claims/status/claim-facts.service.js';
 import type { KnownFacts } from '../claims/status/claim-snapshot.js';
 import { FederationService } from '../membership/federation.service.js';
-import { FeatureService } from '../peers/feature.service.js';
 import { ReadinessGuardService } from '../peers/readiness-guard.service.js';
 import { acceptedOf } from '../statements/accepted-statements.js';
 import { StatementService } from '../statements/statement.service.js';
@@ -38,7 +37,6 @@ export class MeetingService {
     private readonly clock: Clock,
     private readonly federation: FederationService,
     private readonly readiness: ReadinessGuardService,
-    private readonly features: FeatureService,
     private readonly claims: ClaimRepository,
     private readonly facts: ClaimFactsService,
     private readonly identities: IdentityCheckWorker,
@@ -87,17 +85,12 @@ export class MeetingService {
     return true;
   }
 
-  /**
-   * Until every guardian can record a namesake, the operator alone judges the date. A namesake's heirs would be locked out.
-   *
-   * @throws ProblemError DEATH_BEFORE_MEETING
-   */
+  /** @throws ProblemError DEATH_BEFORE_MEETING, unless this guardian has recorded a namesake or an impostor. */
   async requireNotMetAfter(death: ClaimRow, date: string): Promise<void> {
     // An approval can be a claim's first admission, before which its names are not indexed.
     if (death.identity_status === 'pending') await this.identities.check(death);
     for (const { recovery, seen } of await this.#listSeen(this.db, death.claim_id)) {
       if (!isDeathBeforeMeeting(date, seen) || (await this.#findOwn(this.db, death, recovery)) !== null) continue;
-      if ((await this.features.listLacking('otherPerson')).length > 0) return;
       throw claimProblem('DEATH_BEFORE_MEETING', 'guardians met this person alive after that date of death');
     }
   }

@@ -9,7 +9,7 @@ import { findApproval, requireDecidable } from '../claims/status/claim-snapshot.
 import { ClaimStatusService } from '../claims/status/claim-status.service.js';
 import { DecisionService } from '../claims/voting/decision.service.js';
 import { FederationService } from '../membership/federation.service.js';
-import { FeatureService } from '../peers/feature.service.js';
+import { VersionFloorService } from '../peers/version-floor.service.js';
 import { ReadinessGuardService } from '../peers/readiness-guard.service.js';
 import { nameFactsOf } from './inheritance-facts.js';
 import { InheritanceIdentityService } from './inheritance-identity.service.js';
@@ -22,7 +22,7 @@ export class NameConfirmationService {
     private readonly clock: Clock,
     private readonly federation: FederationService,
     private readonly readiness: ReadinessGuardService,
-    private readonly features: FeatureService,
+    private readonly floor: VersionFloorService,
     private readonly claimStatus: ClaimStatusService,
     private readonly people: InheritanceIdentityService,
     private readonly decisions: DecisionService,
@@ -31,7 +31,7 @@ export class NameConfirmationService {
   /**
    * Signs nothing for a name that this guardian has already confirmed.
    *
-   * @throws ProblemError CLAIM_CLOSED, CLAIM_NOT_JOINED, NAMES_UNSUPPORTED, IDENTITY_MISMATCH, IDENTITY_TRUNCATED,
+   * @throws ProblemError CLAIM_CLOSED, CLAIM_NOT_JOINED, GUARDIAN_OUTDATED, IDENTITY_MISMATCH, IDENTITY_TRUNCATED,
    *   IDENTITY_UNREADABLE, NOT_APPROVED_HERE, NOT_ACTING
    */
   async confirm(
@@ -43,9 +43,7 @@ export class NameConfirmationService {
     const claim = requireDecidable(await this.claimStatus.getClaim(claimId), this.clock.now());
     if (claim.kind !== 'inheritance')
       throw claimProblem('CLAIM_NOT_JOINED', 'only an inheritance claim has further names');
-    const lacking = await this.features.listLacking('addedNames');
-    if (lacking.length > 0)
-      throw claimProblem('NAMES_UNSUPPORTED', `guardian ${lacking.join(', ')} must upgrade before a name can be added`);
+    await this.floor.ensure();
     const nameDigest = await this.people.digestOf(claim, identity);
     await this.db.write(async (tx) => {
       const snapshot = await this.claimStatus.get(tx, claimId);

@@ -7,7 +7,7 @@ import { claimProblem } from '../claims/claim-problems.js';
 import { ClaimStatusService } from '../claims/status/claim-status.service.js';
 import { DecisionService } from '../claims/voting/decision.service.js';
 import { FederationService } from '../membership/federation.service.js';
-import { FeatureService } from '../peers/feature.service.js';
+import { VersionFloorService } from '../peers/version-floor.service.js';
 import { ReadinessGuardService } from '../peers/readiness-guard.service.js';
 import { MeetingService } from './meeting.service.js';
 
@@ -18,7 +18,7 @@ export class OtherPersonService {
     private readonly db: Database,
     private readonly federation: FederationService,
     private readonly readiness: ReadinessGuardService,
-    private readonly features: FeatureService,
+    private readonly floor: VersionFloorService,
     private readonly claimStatus: ClaimStatusService,
     private readonly meetings: MeetingService,
     private readonly decisions: DecisionService,
@@ -26,7 +26,7 @@ export class OtherPersonService {
 
   /**
    * @param caseId - Either of the two claims.
-   * @throws ProblemError CLAIM_NOT_FOUND, OTHER_PERSON_UNSUPPORTED, NOT_ACTING
+   * @throws ProblemError CLAIM_NOT_FOUND, GUARDIAN_OUTDATED, NOT_ACTING
    */
   async record(
     caseId: StatementId,
@@ -34,12 +34,7 @@ export class OtherPersonService {
     operator: OperatorCaller,
   ): Promise<void> {
     await this.readiness.ensure();
-    const lacking = await this.features.listLacking('otherPerson');
-    if (lacking.length > 0)
-      throw claimProblem(
-        'OTHER_PERSON_UNSUPPORTED',
-        `guardian ${lacking.join(', ')} must upgrade before this can be recorded`,
-      );
+    await this.floor.ensure();
     await this.db.write(async (tx) => {
       const claim = await this.claimStatus.getClaim(caseId, tx);
       const other = (await this.meetings.listContradictions(tx, claim)).find(({ claimId }) => claimId === otherClaimId);

@@ -10,7 +10,6 @@ import {
   kemDigestOf,
   PROTOCOL_VERSION,
   signStatement,
-  suiteOf,
   type UrlAnnouncement,
   verifyCard,
   verifyUrlAnnouncement,
@@ -206,33 +205,35 @@ export class OwnCardService implements OnModuleInit {
     return verifyCard((await this.settings.find('guardian-card')) ?? made.text);
   }
 
-  /** Creates the epoch's missing keys first. If an earlier release has made them, those are the X-Wing keys. */
+  /** Creates the epoch's missing keys first. Stored keys of suite 1 lack only their X-Wing counterparts. */
   async #makeCard(name: string, contact: string, epoch = FOUNDING_EPOCH) {
     if (this.keystore.findKemKeyPair(epoch) === undefined) {
       await this.db.write((tx) => this.keystore.createEpochKeys(tx, epoch, this.clock.now()));
       await this.federation.refresh();
     }
-    const digest = await this.#publishKemKeys(epoch);
+    const softwareVersion = await this.offerSuite2(epoch);
     return this.#sign('guardian-card', epoch, {
       issuedAt: this.clock.now(),
       name,
       sealingKey: keyText(this.keystore.sealingKeyPair(epoch)),
       ...(epoch === FOUNDING_EPOCH ? {} : { reshareKey: keyText(this.keystore.sealingKeyPair(epoch, 'reshare')) }),
       contact,
-      softwareVersion: digest === null ? SOFTWARE_VERSION : `${SOFTWARE_VERSION}+${digest}`,
+      softwareVersion,
       protocolVersion: PROTOCOL_VERSION,
     });
   }
 
-  /** @returns The digest under which anyone can now fetch them; null if this node does not offer suite 2. */
-  async #publishKemKeys(epoch: number): Promise<string | null> {
-    const membership = await this.federation.find();
-    if (!this.config.offersSuite2 && (membership === null || suiteOf(membership.current) === 'wardkeep-1')) return null;
+  /**
+   * Publishes the epoch's X-Wing keys.
+   *
+   * @returns The version for the card, which ends in the digest under which anyone can now fetch them.
+   */
+  async offerSuite2(epoch: number): Promise<string> {
     const [sealing, reshare] = [this.keystore.findKemKeyPair(epoch), this.keystore.findKemKeyPair(epoch, 'reshare')];
     if (sealing === undefined || reshare === undefined) throw new Error(`node has no X-Wing keys of epoch ${epoch}`);
     const keys = { sealing: keyText(sealing), reshare: keyText(reshare) };
     await this.db.write((tx) => this.kemKeys.save(tx, keys));
-    return kemDigestOf(keys);
+    return `${SOFTWARE_VERSION}+${kemDigestOf(keys)}`;
   }
 
   #sign(

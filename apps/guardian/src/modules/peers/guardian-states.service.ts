@@ -40,16 +40,14 @@ export class GuardianStatesService {
     const own = this.federation.self(membership).index;
     return membership.current.guardians.map(({ index }) => ({
       index: parseGuardianIndex(index),
-      ...(index === own ? this.describeOwn(membership) : this.#describePeer(membership, index)),
+      ...(index === own ? this.describeOwn(membership) : this.#describePeer(index)),
     }));
   }
 
-  #describePeer({ attended }: Membership, index: number): ReleaseReport {
+  #describePeer(index: number): ReleaseReport {
     const seen = this.status.findProbe(index);
     if (seen === null) return { state: 'away', notBefore: null };
-    // A node of 0.16 or earlier does not say whether it is paused, which it can be only after a declaration.
-    const isDoubtful = this.status.findProbeProblem(index) !== null || attended.length > 0;
-    const report = seen.releases ?? { state: isDoubtful ? 'unready' : 'ready', notBefore: null };
+    const report = seen.releases ?? { state: 'unready', notBefore: null };
     const isSkewed = Math.abs(seen.clockDifferenceMs ?? 0) > LIMITS.clockSkewSeconds * 1000;
     return isSkewed ? { ...report, state: 'unready' } : report;
   }

@@ -27,9 +27,9 @@ interface HelloResult {
   readonly clockDifferenceMs: number;
   readonly softwareVersion: string;
   readonly configId: string | null;
-  /** Why the peer says that it cannot serve. Releases before 0.7.0 never say so. */
+  /** Why the peer says that it cannot serve. */
   readonly unready?: StorageFault | 'NOT_ACTING';
-  /** Null from a node of 0.16 or earlier. */
+  /** Null from a node without a federation. */
   readonly releases: ReleaseReport | null;
 }
 

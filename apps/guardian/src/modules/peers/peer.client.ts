@@ -27,8 +27,6 @@ import { findAdvice, PeerUnreachableError } from './transport.js';
 interface PeerCallOptions {
   /** Applies to each URL that is tried. Defaults to 10 s. */
   readonly timeoutMs?: number;
-  /** Requires a signed response in a suite 1 config too. */
-  readonly mustSign?: boolean;
   readonly isDownload?: boolean;
   readonly signal?: AbortSignal | undefined;
 }
@@ -85,8 +83,7 @@ export class PeerClient {
    */
   async post(index: number, path: string, content: unknown, options: PeerCallOptions = {}): Promise<unknown> {
     const membership = await this.federation.current();
-    const { keys, isRequired } = responseKeysOf(membership, index);
-    const call = { ...options, signers: isRequired || options.mustSign === true ? keys : null };
+    const call = { ...options, signers: responseKeysOf(membership, index).keys };
     try {
       return await this.#postIn(membership, index, path, content, call);
     } catch (error) {
@@ -103,7 +100,7 @@ export class PeerClient {
     index: number,
     path: string,
     content: unknown,
-    { signers, ...options }: PeerCallOptions & { readonly signers: readonly string[] | null },
+    { signers, ...options }: PeerCallOptions & { readonly signers: readonly string[] },
   ): Promise<unknown> {
     const { signingKey: recipientKey } = membership.getMember(index);
     const { index: own, epoch } = this.federation.ownPosition(membership);
@@ -125,8 +122,7 @@ export class PeerClient {
           peerHeader = signPeerHeader(request, own, key, timestamp, this.rng.bytes(16));
           return { [PEER_HEADER]: peerHeader };
         },
-        isAuthentic: (received) =>
-          signers === null || checkResponse({ path, peerHeader }, received, signers) === 'valid',
+        isAuthentic: (received) => checkResponse({ path, peerHeader }, received, signers) === 'valid',
       });
       this.status.noteTimestamp(index, timestamp, signedAt);
       await this.status.noteSuccess(index, { latencyMs: response.elapsedMs });

@@ -3,7 +3,7 @@ import { KemKeyService } from './kem-key.service.js';
 import { ReadinessGuardService } from './readiness-guard.service.js';
 import { GuardianStatesService } from './guardian-states.service.js';
 import { DepartureService } from './departure.service.js';
-import { FeatureService } from './feature.service.js';
+import { VersionFloorService } from './version-floor.service.js';
 import { GuardianOriginsService } from './guardian-origins.service.js';
 import { HelloClient } from './hello.client.js';
 import { HttpPeerTransport } from './http-peer.transport.js';
@@ -20,7 +20,7 @@ const EXPORTED = [
   AgreedClockService,
   ReadinessGuardService,
   DepartureService,
-  FeatureService,
+  VersionFloorService,
   GuardianStatesService,
   HelloClient,
   KemKeyService,

@@ -10,7 +10,6 @@ import { FederationService } from '../membership/federation.service.js';
 import { PullService } from '../replication/pull.service.js';
 import { RecordLogRepository } from './record-log.repository.js';
 import { ReportClient, type Witnesses } from './report.client.js';
-import { SourceClient } from './source.client.js';
 
 /** Differences between acceptance times up to this are ordinary replication delay, in milliseconds. */
 const SLACK_MS = 10 * 60_000;
@@ -20,9 +19,6 @@ const MAX_QUEUED = 10_000;
 
 /** `instances` counts the peer's restores, each of which gives it another log. */
 const cursor = z.object({ instances: z.int(), next: z.int() });
-
-/** `reports`: this node has seen the peer's whole log. `statements`: the same, but the peer's release cannot report records. */
-type ScanResult = 'reports' | 'statements' | 'failed';
 
 /** Finds the records in which a peer has a statement that this node lacks or received late, and queues them for transfer. */
 @Injectable()
@@ -35,7 +31,6 @@ export class ChangeScanService {
     private readonly settings: SettingsRepository,
     private readonly pulls: PullService,
     private readonly client: ReportClient,
-    private readonly sources: SourceClient,
     private readonly records: RecordLogRepository,
     private readonly pending: PendingRecordService,
     private readonly backups: BackupRepository,
@@ -50,30 +45,29 @@ export class ChangeScanService {
     return this.#skips;
   }
 
-  /** Scans a peer's log from where the last scan ended. */
-  async scan(peer: number, witnesses: Witnesses): Promise<ScanResult> {
+  /** Scans a peer's log from where the last scan ended. Returns whether this node has now seen all of it. */
+  async scan(peer: number, witnesses: Witnesses): Promise<boolean> {
     // Ordinary replication goes first: it is cheaper, and it brings nearly everything.
-    const isPulled = await this.#pull(peer, witnesses.signal);
+    await this.#pull(peer, witnesses.signal);
     const { name, instances, next } = await this.#cursorOf(peer);
     let after = next;
     for (let [pages, queued] = [0, 0]; pages < MAX_PAGES && queued < MAX_QUEUED; pages++) {
       const page = await this.client.changes(peer, after, witnesses);
-      const isOutdated = this.sources.findProblem(peer, 'recordChanges')?.cause === 'outdated';
-      if (page === null) return isPulled && isOutdated ? 'statements' : 'failed';
+      if (page === null) return false;
       const related = await this.#queueRelated(peer, page.entries, witnesses);
-      if (related === null) return 'failed';
+      if (related === null) return false;
       queued += related;
       if (page.next !== after)
         queued += await this.db.write(async (tx) => {
           await this.settings.save(tx, name, JSON.stringify({ instances, next: page.next }));
           return this.#queue(tx, page.entries);
         });
-      if (page.end) return 'reports';
+      if (page.end) return true;
       if (page.next === after) break;
       after = page.next;
     }
     this.log.info({ peer, after }, 'scan of a peer has not reached the end of its log');
-    return 'failed';
+    return false;
   }
 
   /** Whether a peer's log, as of the last pull, ends where the last scan did. */
@@ -89,14 +83,12 @@ export class ChangeScanService {
   }
 
   /** The scan does not depend on the pull, which stops at statements of an epoch that this node has not entered. */
-  async #pull(peer: number, signal?: AbortSignal): Promise<boolean> {
+  async #pull(peer: number, signal?: AbortSignal): Promise<void> {
     try {
       await this.pulls.pull(peer, signal);
-      return true;
     } catch (error) {
       signal?.throwIfAborted();
       this.log.debug({ err: error, peer }, 'pull before a scan failed');
-      return false;
     }
   }
 

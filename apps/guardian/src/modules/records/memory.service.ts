@@ -1,7 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { AfterRestoreResponse } from '@wardkeep/operator';
 import {
-  acknowledgedAt,
   earliest,
   findInheritedRestarts,
   type GuardianIndex,
@@ -9,7 +8,6 @@ import {
   latest,
   type Memory,
   parseGuardianIndex,
-  WHOLE_MEMORY,
   withRestarts,
 } from '@wardkeep/protocol/internal';
 import { AuditRepository } from '../../platform/audit/audit.repository.js';
@@ -27,7 +25,7 @@ import { AgreedClockService } from '../peers/agreed-clock.service.js';
 import { PeerStatusService } from '../peers/peer-status.service.js';
 import { PeerClient } from '../peers/peer.client.js';
 import { ReadinessGuardService } from '../peers/readiness-guard.service.js';
-import { isPeerFailure, PeerRejectedError } from '../peers/transport.js';
+import { isPeerFailure } from '../peers/transport.js';
 import { RecordTransferService } from './record-transfer.service.js';
 import type { Witnesses } from './report.client.js';
 
@@ -164,7 +162,7 @@ export class MemoryService {
     const reports = new Map<GuardianIndex, Memory>();
     await Promise.all(
       config.guardians.map(async ({ index }) => {
-        const report = index === own ? await this.#ownReport(config, stored) : await this.#ask(index, stored, signal);
+        const report = index === own ? await this.#ownReport(config, stored) : await this.#ask(index, signal);
         if (report !== null) reports.set(parseGuardianIndex(index), report);
       }),
     );
@@ -176,22 +174,13 @@ export class MemoryService {
     return id === (await this.federation.current()).current.id ? this.report() : stored;
   }
 
-  async #ask(index: number, own: Memory, signal?: AbortSignal): Promise<Memory | null> {
+  async #ask(index: number, signal?: AbortSignal): Promise<Memory | null> {
     try {
       return (await this.peers.safeCall(index, 'memory', {}, { signal, timeoutMs: TIMEOUT_MS })).data ?? null;
     } catch (error) {
       if (!isPeerFailure(error)) throw error;
       signal?.throwIfAborted();
-      const isOutdated = error instanceof PeerRejectedError && error.code === 'NOT_FOUND';
-      return isOutdated && (await this.#wasPresent(index, own)) ? WHOLE_MEMORY : null;
+      return null;
     }
-  }
-
-  /** An earlier release reports nothing. It fills this node's gap if it is ready, and was not restored since the gap began. */
-  async #wasPresent(index: number, { knownUntil }: Memory): Promise<boolean> {
-    if (knownUntil === null) return true;
-    const { instances } = await this.federation.current();
-    const isRestored = instances.some((each) => each.index === index && acknowledgedAt(each) >= knownUntil);
-    return !isRestored && this.status.findProbeProblem(index) === null;
   }
 }

@@ -85,15 +85,15 @@ export class RecordTransferService {
       .map(({ index }) => parseGuardianIndex(index))
       .filter((index) => among?.includes(index) ?? true);
     const responded = new Set(witnesses.filter((index) => index === own));
-    const reporting = new Set<GuardianIndex>();
     const others = witnesses.filter((index) => index !== own);
     // A guardian that was unreachable a moment ago could cost a timeout, so it is asked only if it is needed.
     const unreachable = others.filter((index) => this.status.isUnreachable(index) && !awaited.includes(index));
     const present = others.filter((index) => !unreachable.includes(index));
-    await this.#scanAll(present, { responded, reporting }, pass);
-    if (!config.size.hasApprovalQuorum(responded)) await this.#scanAll(unreachable, { responded, reporting }, pass);
+    await this.#scanAll(present, responded, pass);
+    if (!config.size.hasApprovalQuorum(responded)) await this.#scanAll(unreachable, responded, pass);
     await this.pending.addEarlierCopies();
-    const counted = [...responded].filter((index) => !reporting.has(index));
+    const counted = witnesses.filter((index) => index === own);
+    const reporting = new Set([...responded].filter((index) => index !== own));
     // Claims go first, because their overrides decide which owner keys have rights over backups.
     for (const kind of ['claim', 'backup'] as const)
       for (const silent of await this.#completeAll(kind, reporting, counted, pass)) responded.delete(silent);
@@ -103,7 +103,7 @@ export class RecordTransferService {
   /** Scans peers concurrently, and abandons the slowest soon after a quorum responds. Cursors keep the progress. */
   async #scanAll(
     peers: readonly GuardianIndex[],
-    { responded, reporting }: Readonly<Record<'responded' | 'reporting', Set<GuardianIndex>>>,
+    responded: Set<GuardianIndex>,
     { config, signal }: Pass,
   ): Promise<void> {
     const late = new AbortController();
@@ -113,10 +113,9 @@ export class RecordTransferService {
     signal?.throwIfAborted();
     signal?.addEventListener('abort', giveUp);
     const scans = peers.map(async (index) => {
-      const result = await this.scanner.scan(index, { config, signal: late.signal });
+      const isWhole = await this.scanner.scan(index, { config, signal: late.signal });
       late.signal.throwIfAborted();
-      if (result !== 'failed') responded.add(index);
-      if (result === 'reports') reporting.add(index);
+      if (isWhole) responded.add(index);
       if (config.size.hasApprovalQuorum(responded)) timer ??= setTimeout(giveUp, GRACE_MS);
     });
     try {
@@ -130,7 +129,7 @@ export class RecordTransferService {
   }
 
   /**
-   * @param counted - Witnesses that count without reports: this node, and those on a release that has none.
+   * @param counted - This node, if it is a witness: it counts without a report.
    * @returns The guardians that failed to report a record. They are removed from `reporting`, unless they were only slow:
    *   without those, another could make itself indispensable and then stall.
    */

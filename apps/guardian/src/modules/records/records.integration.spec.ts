@@ -1,14 +1,14 @@
 // @tier ci
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { blind, encodeBase64url, systemRng, utf8 } from '@wardkeep/crypto/internal';
+import { blind, decodeBase64url, encodeBase64url, systemRng, utf8, verifyEd25519 } from '@wardkeep/crypto/internal';
 import {
   alphaDigestOf,
   buildAttemptRequest,
   buildClaim,
   buildEvidenceList,
   claimRules,
-  historiesResponse,
   parseEnvelope,
+  reportSigningText,
   sealEvidence,
 } from '@wardkeep/protocol/internal';
 import { Database } from '../../platform/database/index.js';
@@ -212,15 +212,13 @@ describe('when the founders are replaced in two reshares', () => {
     expect([isComplete, problem?.code]).toEqual([false, 'SIGNATURE_INVALID']);
   });
 
-  it('still reports histories to newcomers of the release before', async () => {
-    const body = { backupIds: [locked.backupId], skip: 0 };
-    const answer = await life.first
-      .get(PeerClient)
-      .post(await indexOf(life.guardians[1]!), '/peer/v1/reshare/histories', body);
-    const types = historiesResponse
-      .parse(answer)
-      .histories[0]!.entries.map(({ text }) => parseEnvelope(text).body.type);
-    expect(types.toSorted()).toEqual(['commit', 'policy', 'policy']);
+  it('signs a report for a request with a member that it does not know', async () => {
+    const request = { nonce: 'A'.repeat(43), after: 0, later: true };
+    const index = await indexOf(life.guardians[1]!);
+    const { content, signature } = await life.first.get(PeerClient).call(index, 'recordChanges', request);
+    const { signingKey } = (await life.first.get(FederationService).current()).getMember(index);
+    const text = utf8(reportSigningText(request, content));
+    expect(verifyEd25519(decodeBase64url(signingKey), text, decodeBase64url(signature))).toBe(true);
   });
 
   it('has every statement about a claim or a backup in a record, except for receipts', () => {

@@ -56,12 +56,12 @@ export class ReportClient {
     return this.#ask(index, 'recordChanges', { after }, PEER_API.recordChanges.signedContent, witnesses);
   }
 
-  /** @returns The other items of some backups' owners; none if the guardian's release cannot tell, and null after a failure. */
+  /** @returns The other items of some backups' owners; null after a failure. */
   async related(index: number, backupIds: readonly string[], { signal }: Witnesses): Promise<readonly string[] | null> {
     const response = await this.sources.post(index, 'relatedItems', { backupIds }, signal);
-    if (response === null && this.sources.findProblem(index, 'relatedItems')?.cause !== 'outdated') return null;
+    if (response === null) return null;
     this.sources.succeed(index, 'relatedItems');
-    return response?.backupIds ?? [];
+    return response.backupIds;
   }
 
   /**
@@ -162,7 +162,7 @@ export class ReportClient {
   async #ask<T>(
     index: number,
     route: 'recordChanges' | 'recordReports',
-    fields: Omit<PeerBody<'recordChanges'>, 'nonce'> | Omit<PeerBody<'recordReports'>, 'nonce'>,
+    fields: Pick<PeerBody<'recordChanges'>, 'after'> | Pick<PeerBody<'recordReports'>, 'subjects' | 'skip'>,
     schema: z.ZodType<T>,
     { config, signal }: Witnesses,
   ): Promise<T | null> {

@@ -87,9 +87,7 @@ export class SourceClient {
     } catch (error) {
       if (!isPeerFailure(error)) throw error;
       signal?.throwIfAborted();
-      const isRejected = error instanceof PeerRejectedError;
-      const isOutdated = isRejected && error.code === 'NOT_FOUND';
-      const cause = isOutdated ? 'outdated' : isRejected ? 'refused' : 'unreachable';
+      const cause = error instanceof PeerRejectedError ? 'refused' : 'unreachable';
       this.fail(index, route, cause, error.code, { err: error });
       const waited = performance.now() - asked;
       if (waited > DOWNLOAD.timeoutMs / 10)

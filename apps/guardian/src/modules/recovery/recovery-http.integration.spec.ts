@@ -186,7 +186,7 @@ describeOnBothEngines('the recovery routes', (databases) => {
     expect(await asOperator('case-officer', `cases/${id}/unlock`, unlock)).toMatchObject(problem(403, 'NOT_APPROVED'));
     const override = { backupId: sealed.manifest.body.header.backupId, ...PAPERS };
     const refused = await asOperator('case-officer', `cases/${id}/override`, override);
-    expect(refused).toMatchObject(problem(409, 'NOTHING_TO_OVERRIDE'));
+    expect(refused).toMatchObject(problem(422, 'SINCE_INVALID'));
     const missing = await getAsOperator('viewer', `cases/${id}/evidence/${id}`);
     expect(missing).toMatchObject(problem(404, 'EVIDENCE_NOT_FOUND'));
     expect((await asOperator('case-officer', 'admission-codes')).body).toHaveProperty('code');

@@ -1,5 +1,5 @@
 // @tier full
-import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
+import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { type BuiltClaim, EMPTY_PLAN, type SealedBackup } from '@wardkeep/protocol/internal';
 import { codeOf, IDENTITY, keyOf, OPERATOR, textOf } from '../../testing/claimants.fixture.js';
 import { describeOnBothEngines } from '../../testing/databases.js';
@@ -7,7 +7,6 @@ import { DAY, INHERITANCE_POLICY, NOTARY } from '../../testing/heirs.fixture.js'
 import { idOf, type OwnerNode, RENEWAL, startOwnerNode } from '../claims/status/owner-node.fixture.js';
 import { OverrideService } from '../claims/voting/override.service.js';
 import { VoteService } from '../claims/voting/vote.service.js';
-import { FeatureService } from '../peers/feature.service.js';
 import { ClaimQueryService } from '../release/claim-query.service.js';
 
 const PAPERS = { identity: IDENTITY, method: 'in-person' as const, documents: ['passport'] };
@@ -22,7 +21,6 @@ describeOnBothEngines('when an owner key has renamed', (databases) => {
     let renamedAt: number;
     beforeEach(async () => {
       ({ node, mail, ada, first } = await startOwnerNode(await databases.open()));
-      jest.spyOn(node.get(FeatureService), 'listLacking').mockResolvedValue([]);
       item = await ada.addItem('ada', {}, kind);
       renamedAt = node.clock.time += DAY;
       const plan = { owner: { ...EMPTY_PLAN.owner, mail: 'holder@example.org' } };

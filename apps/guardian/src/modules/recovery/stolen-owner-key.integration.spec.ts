@@ -2,13 +2,12 @@
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { encodeBase64url } from '@wardkeep/crypto/internal';
 import type { BuiltClaim, SealedBackup } from '@wardkeep/protocol/internal';
-import { codeOf, EPOCHS, IDENTITY, keyOf, OPERATOR, textOf } from '../../testing/claimants.fixture.js';
+import { codeOf, EPOCHS, keyOf, textOf } from '../../testing/claimants.fixture.js';
 import { startClaimed, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 import { describeOnBothEngines, epochsOn } from '../../testing/databases.js';
 import { insertRow } from '../../testing/tables.js';
 
 const DAY = 86_400_000;
-const PAPERS = { identity: IDENTITY, method: 'in-person' as const, documents: ['passport'] };
 const NONCE = encodeBase64url(new Uint8Array(32));
 
 describeOnBothEngines('when a thief holds the owner key', (databases) => {
@@ -34,10 +33,6 @@ describeOnBothEngines('when a thief holds the owner key', (databases) => {
       expect(await node.retirement.sweep(node.clock.now())).toBe(0);
       expect(await node.count('backups', "status = 'committed'")).toBe(1);
     });
-
-    const policy = (number: number, recovery: object) =>
-      submitAsThief('policy', { number, paths: { recovery }, plan: null, parcelDigests: [] });
-    const replace = () => node.enrol('ada', undefined, { backupVersion: 2, number: 2, lookup: 'somebody else' });
 
     it('ignores overrides by fewer than q guardians, without querying other claims', async () => {
       const elsewhere = jest.spyOn(node.statementRows, 'listOverridden');
@@ -134,9 +129,6 @@ describeOnBothEngines('when a thief holds the owner key', (databases) => {
       });
     });
 
-    const override = () =>
-      node.overrides.override(built.claim.id, { backupId: sealed.manifest.body.header.backupId, ...PAPERS }, OPERATOR);
-
     it('makes a version that the thief replaced claimable again only after an override', async () => {
       const thiefs = await node.enrol('ada', undefined, { backupVersion: 2, number: 2 });
       const { claim } = built;
@@ -172,19 +164,6 @@ describeOnBothEngines('when a thief holds the owner key', (databases) => {
       const { backups } = await node.standing.get(node.db, built.claim.id);
       const claimable = backups.filter(({ isClaimable }) => isClaimable).map((backup) => backup.row.backup_version);
       expect(claimable.sort()).toEqual([2, 3]);
-    });
-
-    it.each<[string, () => Promise<unknown>]>([
-      ['a veto', () => veto()],
-      ['a check-in', () => submitAsThief('check-in', { nonce: NONCE })],
-      ['a deletion', () => submitAsThief('deletion', { nonce: NONCE })],
-      ['a stricter policy', () => policy(2, { approvals: 5, delaySeconds: 300 * 86_400 })],
-      ['a newer version under another identity', () => replace()],
-    ])('allows an override after %s, and not before', async (_, act) => {
-      await node.votes.vote(built.claim.id, { decision: 'approve', ...PAPERS }, OPERATOR);
-      expect(await codeOf(override)).toBe('NOTHING_TO_OVERRIDE');
-      await act();
-      expect(await codeOf(override)).toBe('ok');
     });
   });
 });

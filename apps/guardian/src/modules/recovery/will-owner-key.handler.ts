@@ -27,7 +27,7 @@ import {
   type ApplyContext,
   type StatementHandler,
 } from '../statements/statement-handler.js';
-import { WillService } from './will.service.js';
+import { VersionFloorService } from '../peers/version-floor.service.js';
 
 /** Makes a recovery's claimant the owner of a will, which stays unopened (docs/protocol/recovery.md). */
 @Injectable()
@@ -45,7 +45,7 @@ export class WillOwnerKeyHandler implements StatementHandler<'will-owner-key'> {
     private readonly clock: Clock,
     private readonly agreedClock: AgreedClockService,
     private readonly federation: FederationService,
-    private readonly wills: WillService,
+    private readonly floor: VersionFloorService,
     private readonly quorumRead: QuorumReadService,
     private readonly backups: BackupRepository,
     private readonly quotas: OwnerRepository,
@@ -67,7 +67,7 @@ export class WillOwnerKeyHandler implements StatementHandler<'will-owner-key'> {
     this.requireReady(await this.claimStatus.getForClaimant(claimId), statement.body, origin);
     if ((await this.agreedClock.confirm()) === null) throw notReady();
     if (isFromPeer(origin)) return verified;
-    await this.wills.requireSupport();
+    await this.floor.ensure();
     await this.quorumRead.ensure({ claimId, backupId, manifestId });
     return verified;
   }

@@ -10,7 +10,7 @@ import { findApproval, requireDecidable } from '../claims/status/claim-snapshot.
 import { ClaimStatusService } from '../claims/status/claim-status.service.js';
 import { DecisionService } from '../claims/voting/decision.service.js';
 import { FederationService } from '../membership/federation.service.js';
-import { FeatureService } from '../peers/feature.service.js';
+import { VersionFloorService } from '../peers/version-floor.service.js';
 import { ReadinessGuardService } from '../peers/readiness-guard.service.js';
 
 /** Signs this guardian's matches of wills to a recovery's claimant. */
@@ -20,7 +20,7 @@ export class WillService {
     private readonly db: Database,
     private readonly clock: Clock,
     private readonly federation: FederationService,
-    private readonly features: FeatureService,
+    private readonly floor: VersionFloorService,
     private readonly readiness: ReadinessGuardService,
     private readonly claimStatus: ClaimStatusService,
     private readonly documents: DocumentCheckService,
@@ -29,12 +29,12 @@ export class WillService {
 
   /**
    * @param request - The will, and the identity typed anew from the claimant's documents.
-   * @throws ProblemError WILLS_UNSUPPORTED, IDENTITY_MISMATCH, CLAIM_CLOSED, NOT_APPROVED_HERE, BACKUP_NOT_CLAIMED
+   * @throws ProblemError GUARDIAN_OUTDATED, IDENTITY_MISMATCH, CLAIM_CLOSED, NOT_APPROVED_HERE, BACKUP_NOT_CLAIMED
    */
   async match(claimId: StatementId, request: WillMatchRequest, operator: OperatorCaller): Promise<void> {
     const { backupId } = request;
     await this.readiness.ensure();
-    await this.requireSupport();
+    await this.floor.ensure();
     await this.documents.requireIdentity(await this.claimStatus.getClaim(claimId), request);
     await this.db.write(async (tx) => {
       const snapshot = await this.claimStatus.get(tx, claimId);
@@ -50,15 +50,5 @@ export class WillService {
       const statement = await this.federation.sign('will-match', { claimId, backupId, ownerKey });
       await this.decisions.record(tx, statement, operator, 'case.match', `${claimId} ${backupId}`);
     });
-  }
-
-  /** @throws ProblemError WILLS_UNSUPPORTED */
-  async requireSupport(): Promise<void> {
-    const lacking = await this.features.listLacking('willTakeOver');
-    if (lacking.length > 0)
-      throw claimProblem(
-        'WILLS_UNSUPPORTED',
-        `guardians ${lacking.join(', ')} must upgrade before a will is taken over`,
-      );
   }
 }

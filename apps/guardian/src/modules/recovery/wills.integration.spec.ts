@@ -1,5 +1,5 @@
 // @tier ci
-import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
+import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { buildWillOwnerKey, type BuiltClaim, EMPTY_PLAN, type SealedBackup } from '@wardkeep/protocol/internal';
 import { originOf } from '@wardkeep/testing';
 import { codeOf, IDENTITY, keyOf, OPERATOR, textOf } from '../../testing/claimants.fixture.js';
@@ -8,7 +8,7 @@ import { DAY, HEIR, INHERITANCE_POLICY, NOTARY } from '../../testing/heirs.fixtu
 import { CasesService } from '../cases/cases.service.js';
 import { idOf, type OwnerNode, startOwnerNode } from '../claims/status/owner-node.fixture.js';
 import { VoteService } from '../claims/voting/vote.service.js';
-import { FeatureService } from '../peers/feature.service.js';
+import { BELOW_FLOOR, reportVersion } from '../../testing/versions.fixture.js';
 import { ClaimQueryService } from '../release/claim-query.service.js';
 import { WillService } from './will.service.js';
 
@@ -18,7 +18,6 @@ const nonce = NOTARY;
 describeOnBothEngines('when the owner of a will recovers', (databases) => {
   let node: OwnerNode['node'], ada: OwnerNode['ada'], mail: OwnerNode['mail'];
   let first: SealedBackup, will: SealedBackup;
-  let lacking: number[];
 
   const addWill = (letter: string, more = {}) =>
     node.enrol('ada', undefined, {
@@ -30,8 +29,6 @@ describeOnBothEngines('when the owner of a will recovers', (databases) => {
     });
   beforeEach(async () => {
     ({ node, ada, mail, first } = await startOwnerNode(await databases.open()));
-    lacking = [];
-    jest.spyOn(node.get(FeatureService), 'listLacking').mockImplementation(async () => lacking);
     will = await addWill('A');
   });
   afterEach(() => mail.stop());
@@ -106,12 +103,12 @@ describeOnBothEngines('when the owner of a will recovers', (databases) => {
     expect(await change({ waitingSeconds: 20 * 86_400 })).toBe('ok');
   });
 
-  it('needs every guardian’s support, except to follow a peer', async () => {
+  it('needs q guardians at the version floor, except to follow a peer', async () => {
     const built = await ada.recover(first, 'new');
     node.clock.time += 15 * DAY;
-    lacking = [2];
-    expect(await shownTo(built)).toMatchObject([{ status: 'unsupported' }]);
-    expect([await takeOver(built), await takeOver(built, { isRelayed: true })]).toEqual(['WILLS_UNSUPPORTED', 'ok']);
+    await reportVersion(node, node.quorum, BELOW_FLOOR);
+    expect(await shownTo(built)).toMatchObject([{ status: 'ready' }]);
+    expect([await takeOver(built), await takeOver(built, { isRelayed: true })]).toEqual(['GUARDIAN_OUTDATED', 'ok']);
   });
 
   it('includes a will in the override of a backup, unless it is deleted', async () => {

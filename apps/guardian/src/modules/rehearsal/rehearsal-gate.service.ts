@@ -11,11 +11,10 @@ import { PendingRecordService } from '../backups/storage/pending-record.service.
 import { findHeader } from '../backups/storage/stored-backup.js';
 import { FederationService } from '../membership/federation.service.js';
 import { FreezeService } from '../membership/freeze.service.js';
-import { FeatureService } from '../peers/feature.service.js';
+import { VersionFloorService } from '../peers/version-floor.service.js';
 import { ReadinessGuardService } from '../peers/readiness-guard.service.js';
 import { attemptProblem } from '../release/attempt-problems.js';
 import { StatementRepository } from '../statements/statement.repository.js';
-import { rehearsalProblem } from './rehearsal-problems.js';
 
 type OwnerRequest = ParsedStatement<'rehearsal-query' | 'rehearsal-request'>;
 
@@ -28,21 +27,20 @@ export class RehearsalGateService {
     private readonly federation: FederationService,
     private readonly readiness: ReadinessGuardService,
     private readonly freeze: FreezeService,
-    private readonly features: FeatureService,
+    private readonly floor: VersionFloorService,
     private readonly rights: OwnerRightsService,
     private readonly backups: BackupRepository,
     private readonly pending: PendingRecordService,
     private readonly statements: StatementRepository,
   ) {}
 
-  /** @throws ProblemError SIGNATURE_INVALID, REHEARSAL_UNSUPPORTED, and as {@link require} */
+  /** @throws ProblemError SIGNATURE_INVALID, GUARDIAN_OUTDATED, and as {@link require} */
   async admit(request: OwnerRequest): Promise<BackupRow> {
     await this.readiness.ensure();
     const row = await this.require(this.db, request.body);
     const { federationId } = await this.federation.current();
     await fromInput(() => verifyParsed(request, { federationId, signerKey: row.owner_key }));
-    if ((await this.features.listLacking('rehearsal')).length > 0)
-      throw rehearsalProblem('REHEARSAL_UNSUPPORTED', 'not every guardian supports rehearsals');
+    await this.floor.ensure();
     return row;
   }
 

@@ -1,8 +1,6 @@
 import { defineProblems } from '../../platform/problem/index.js';
 
 export const rehearsalProblem = defineProblems({
-  /** Some guardians run a release without rehearsals. */
-  REHEARSAL_UNSUPPORTED: 409,
   /** Another rehearsal has used this attempt number. */
   REHEARSAL_CONFLICT: 409,
   /** The version's wrong guesses are used up. A recovery has its own. */

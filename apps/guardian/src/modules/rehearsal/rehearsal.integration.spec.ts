@@ -19,7 +19,7 @@ import { heldPayload } from '../../testing/held-payload.js';
 import { updateRows } from '../../testing/tables.js';
 import { StagingService } from '../backups/enrolment/staging.service.js';
 import { type MailingNode, startMailingNode } from '../notifications/mailing-node.fixture.js';
-import { FeatureService } from '../peers/feature.service.js';
+import { BELOW_FLOOR, reportVersion } from '../../testing/versions.fixture.js';
 import { PeerClient } from '../peers/peer.client.js';
 import { StatementService } from '../statements/statement.service.js';
 import { RehearsalMailService } from './rehearsal-mail.service.js';
@@ -28,11 +28,8 @@ import { RehearsalService } from './rehearsal.service.js';
 
 describeOnBothEngines('when an owner key rehearses', (databases) => {
   let mailing: MailingNode;
-  const setLacking = (indexes: number[]) =>
-    jest.spyOn(mailing.node.get(FeatureService), 'listLacking').mockResolvedValue(indexes);
   beforeEach(async () => {
     mailing = await startMailingNode(await databases.open(), undefined, undefined, [RehearsalModule]);
-    setLacking([]);
   });
   afterEach(() => mailing.stop());
 
@@ -176,9 +173,9 @@ describeOnBothEngines('when an owner key rehearses', (databases) => {
     expect(await codesOf(guess(1, 'ben', will))).toEqual(thrice('BACKUP_NOT_FOUND'));
   });
 
-  it('refuses while a guardian lacks the feature', async () => {
-    setLacking([2]);
-    await expect(guess(1).ticket()).rejects.toMatchObject({ code: 'REHEARSAL_UNSUPPORTED' });
+  it('refuses while fewer than q guardians are at the version floor', async () => {
+    await reportVersion(mailing.node, mailing.node.quorum, BELOW_FLOOR);
+    await expect(guess(1).ticket()).rejects.toMatchObject({ code: 'GUARDIAN_OUTDATED' });
   });
 
   it('mails the former address too, and tells peers so although the new one is refused', async () => {

@@ -14,7 +14,6 @@ import { Database } from '../../platform/database/index.js';
 import { PlanKeyService } from '../backups/policies/plan-key.service.js';
 import { ClaimIdentityService } from '../claims/identity/claim-identity.service.js';
 import type { BackupSnapshot, ClaimSnapshot, WillSnapshot } from '../claims/status/claim-snapshot.js';
-import { FeatureService } from '../peers/feature.service.js';
 import { CarriedPolicyService } from './carried-policy.service.js';
 import { PathCommitmentsService } from './path-commitments.service.js';
 import { shownItems } from './shown-items.js';
@@ -27,7 +26,6 @@ type ReportedWill = NonNullable<ClaimQueryResponse['wills']>[number];
 export class ClaimedItemsService {
   constructor(
     private readonly db: Database,
-    private readonly features: FeatureService,
     private readonly identities: ClaimIdentityService,
     private readonly commitments: PathCommitmentsService,
     private readonly policies: CarriedPolicyService,
@@ -77,12 +75,10 @@ export class ClaimedItemsService {
       .wills.filter(({ row }) => kemKey !== null || suiteOfManifest(row.manifest) === 'wardkeep-1')
       .sort((a, b) => Number(isWillAtStake(b)) - Number(isWillAtStake(a)))
       .slice(0, LIMITS.backupsPerClaim);
-    if (wills.length === 0) return [];
-    const isSupported = (await this.features.listLacking('willTakeOver')).length === 0;
     const found: ReportedWill[] = [];
     for (const will of wills) {
       const { backupId, manifestId, readyAt, row, state, takenBy, voidDeletedAt } = will;
-      const status = willStatusOf(snapshot.state, will, now, isSupported);
+      const status = willStatusOf(snapshot.state, will, now);
       found.push({
         ...{ backupId, manifestId, readyAt, approvalsNeeded: state.approvalsNeeded },
         status,

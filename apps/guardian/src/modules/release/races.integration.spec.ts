@@ -60,9 +60,9 @@ describeOnBothEngines('when state changes while a node handles a request on a cl
     await node.votes.vote(built.claim.id, { decision: 'approve', ...PAPERS }, OPERATOR);
     await node.sayAs('ada', 'veto', { claimId: built.claim.id, backupId });
     rejectAfterIdentityCheck();
-    const override = () => node.overrides.override(built.claim.id, { backupId, ...PAPERS }, OPERATOR);
+    const override = () => node.overrides.override(built.claim.id, { backupId, since: 0, ...PAPERS }, OPERATOR);
     expect(await codeOf(override)).toBe('CLAIM_CLOSED');
-    expect(await node.count('statements', "type = 'override'")).toBe(0);
+    expect(await node.count('statements', "type = 'dated-override'")).toBe(0);
   });
 
   it('throws EPOCH_OVER for an evaluation if the epoch ends meanwhile', async () => {

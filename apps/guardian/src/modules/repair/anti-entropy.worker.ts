@@ -93,7 +93,7 @@ export class AntiEntropyWorker implements OnApplicationBootstrap {
     const age = Math.abs(this.clock.now() - last.view.comparedAt);
     if (age >= INTERVAL_MS || age < RETRY_MS) return age >= INTERVAL_MS;
     // A guardian can be offline for months, and a loss can last as long, so both are checked only hourly.
-    const isIncomplete = last.isPartial || last.view.unknown.some(({ cause }) => cause !== 'outdated');
+    const isIncomplete = last.isPartial || last.view.unknown.length > 0;
     const isRetried = age >= 4 * RETRY_MS && (isIncomplete || (await this.lost.count()) > 0);
     return isRetried || this.proposal.isUnsettled();
   }

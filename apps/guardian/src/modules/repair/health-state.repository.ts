@@ -8,6 +8,10 @@ import { SettingsRepository } from '../../platform/settings/settings.repository.
 
 const time = z.int();
 
+const unknownPeer = replicationView.shape.unknown.element;
+/** Stored comparisons can give the cause `outdated` for a peer that refused the request with NOT_FOUND. */
+const storedCause = unknownPeer.shape.cause.or(z.literal('outdated').transform(() => 'refused' as const));
+
 const SCHEMAS = {
   scrub: scrubView.extend({
     /** Sequence number of this scrub. */
@@ -24,7 +28,7 @@ const SCHEMAS = {
     afterRun: z.int(),
     /** Whether some peer's statements are still to be fetched. */
     isPartial: z.boolean(),
-    view: replicationView,
+    view: replicationView.extend({ unknown: z.array(unknownPeer.extend({ cause: storedCause })) }),
   }),
   'statement-cursors': z.object({
     /** The cursors are reset when this changes. */

@@ -47,9 +47,7 @@ export class HealthClient {
       if (!isPeerFailure(error)) throw error;
       signal?.throwIfAborted();
       this.log.debug({ peer, route, err: error }, 'health request to a peer failed');
-      if (!(error instanceof PeerRejectedError)) return { response: null, cause: 'unreachable' };
-      // A format 1 node has none of the health routes.
-      return { response: null, cause: error.code === 'NOT_FOUND' ? 'outdated' : 'refused' };
+      return { response: null, cause: error instanceof PeerRejectedError ? 'refused' : 'unreachable' };
     }
   }
 }

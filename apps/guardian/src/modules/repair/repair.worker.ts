@@ -83,7 +83,7 @@ export class RepairWorker implements OnApplicationBootstrap {
     await Promise.all(
       peers.map(async (peer) => {
         const { cause } = await this.client.request(peer, 'repairSignal', body, abort);
-        if (cause === null || cause === 'outdated') this.#sent.set(peer, text);
+        if (cause === null) this.#sent.set(peer, text);
       }),
     );
   }

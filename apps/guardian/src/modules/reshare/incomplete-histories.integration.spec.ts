@@ -25,11 +25,11 @@ const all = <T>(value: T): T[] => [value, value, value];
 const logOf = (node: FederationNode): string => node.lines.join('');
 
 /**
- * Makes a node respond as format 1 does: a copy has the backup's first policy, and there is no route for histories.
+ * Makes a node send a backup's first policy with every copy, and refuse to report records.
  *
- * @returns A function that upgrades the node.
+ * @returns A function that makes the node honest again.
  */
-function actAsFormat1(node: FederationNode): () => void {
+function withholdRecords(node: FederationNode): () => void {
   const [copies, reports, statements] = [
     node.get(BackupCopyService),
     node.get(RecordReportService),
@@ -49,14 +49,14 @@ function actAsFormat1(node: FederationNode): () => void {
   };
 }
 
-describe('when guardians join a federation whose nodes send copies in format 1', () => {
+describe('when guardians join a federation whose nodes withhold their records', () => {
   const life = new Lifetime();
   const renewedWill = new Owner(life, 'Ada');
   const addedHeirs = new Owner(life, 'Berta');
   const oldChange = new Owner(life, 'Clara');
   const deletedWill = new Owner(life, 'Dora');
   const undeleted = new Owner(life, 'Erna');
-  let upgrade: () => void;
+  let relent: () => void;
   beforeAll(async () => {
     await life.found();
     for (const owner of [renewedWill, oldChange, deletedWill]) await owner.enrol(willFor('removed', 30));
@@ -67,24 +67,24 @@ describe('when guardians join a federation whose nodes send copies in format 1',
     await life.pass(90);
     await deletedWill.delete();
     await life.pass(40);
-    [upgrade] = life.guardians.map(actAsFormat1) as [() => void];
+    [relent] = life.guardians.map(withholdRecords) as [() => void];
     await life.replace();
   });
   afterAll(() => life.stop());
 
   const catchUp = () => Promise.all(life.newcomers.map((node) => node.get(RecordWorker).catchUp()));
 
-  it('tells the operators of the newcomers which backups are locked, and which guardian has to upgrade', async () => {
+  it('tells the operators of the newcomers which backups are locked, and which guardian refuses', async () => {
     for (const node of life.newcomers) {
       const { transfer } = (await newestReshareOn(node))!;
       expect(transfer).toMatchObject({ missing: 0, locked: 3 });
-      expect(transfer?.sources).toContainEqual({ index: 1, cause: 'outdated', code: 'NOT_FOUND' });
+      expect(transfer?.sources).toContainEqual({ index: 1, cause: 'refused', code: 'NOT_FOUND' });
       expect(logOf(node)).toContain(`"id":"${renewedWill.backupId}"},"msg":"record is incomplete and locked`);
     }
     expect((await newestReshareOn(life.first))?.transfer).toBeUndefined();
   });
 
-  it('releases only backups whose policy arrived, and the others once one guardian has upgraded', async () => {
+  it('releases only backups whose policy arrived, and the others once one guardian reports', async () => {
     const [removed, named] = [await renewedWill.claim('removed'), await addedHeirs.claim('new')];
     const [changed, givenUp] = [await oldChange.claim('removed'), await deletedWill.claim('removed')];
     await life.pass(31);
@@ -92,7 +92,7 @@ describe('when guardians join a federation whose nodes send copies in format 1',
     expect(await changed.release()).toEqual(all('DELAY_NOT_OVER'));
     expect(await givenUp.release()).toEqual(all('BACKUP_SUPERSEDED'));
     expect(await undeleted.statuses()).toEqual(all('committed'));
-    upgrade();
+    relent();
     await catchUp();
     for (const node of life.newcomers) expect((await newestReshareOn(node))?.transfer).toBeUndefined();
     for (const owner of [renewedWill, addedHeirs, oldChange]) expect(await owner.plans()).toEqual(all('plan 2'));
@@ -101,7 +101,7 @@ describe('when guardians join a federation whose nodes send copies in format 1',
     for (const claim of [named, changed]) expect(await claim.release()).toEqual(all('ok'));
   });
 
-  it('lists the copies of a guardian that joined in format 1 when it starts, and cancels an erasure that it had scheduled', async () => {
+  it('lists the copies of a guardian that joined without records when it starts, and cancels an erasure that it had scheduled', async () => {
     const node = life.newcomers[0]!;
     const scheduleErasure = () =>
       node.get(Database).write((tx) => {
@@ -182,12 +182,12 @@ describe('when guardians supply wrong or incomplete data to newcomers', () => {
   });
 
   it('waits for a missing policy when no guardian stays, because nobody could supply it afterwards', async () => {
-    const [upgrade] = life.guardians.map(actAsFormat1).toReversed();
+    const [relent] = life.guardians.map(withholdRecords).toReversed();
     await life.replace(life.guardians, {
       async during([node]) {
         await eventually(async () => (await newestReshareOn(node!))?.transfer?.missing === 1);
         expect((await newestReshareOn(node!))?.transfer?.sources.map(({ cause }) => cause)).toEqual(all('outdated'));
-        upgrade!();
+        relent!();
       },
     });
     expect(await will.plans()).toEqual(all('plan 2'));

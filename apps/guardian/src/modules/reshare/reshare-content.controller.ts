@@ -1,12 +1,6 @@
 import { Body, Controller } from '@nestjs/common';
 import { decodeBase64url, requireKemKey } from '@wardkeep/crypto/internal';
-import {
-  PEER_API,
-  type reshareContentBody,
-  sealAnswer,
-  type SealedAnswerBody,
-  suiteOf,
-} from '@wardkeep/protocol/internal';
+import { PEER_API, type reshareContentBody, sealAnswer, type SealedAnswerBody } from '@wardkeep/protocol/internal';
 import type { z } from 'zod';
 import { Route } from '../../platform/http/index.js';
 import { fromInput } from '../../platform/problem/index.js';
@@ -26,7 +20,7 @@ export class ReshareContentController {
 
   @Route(PEER_API.reshareContent)
   async content(@Body() { name }: z.infer<typeof reshareContentBody>): Promise<{ text: string }> {
-    const text = (await this.stored.find(name)) ?? (await this.#findSuite1Answer(name));
+    const text = await this.stored.find(name);
     if (text === null) throw peerProblem('CONTENT_NOT_FOUND', 'this node does not have that reshare content');
     return { text };
   }
@@ -40,15 +34,5 @@ export class ReshareContentController {
     const text = record && (await this.contents.findAnswer(record, request.digest));
     if (record === null || text === null) throw peerProblem('CONTENT_NOT_FOUND', 'this node does not have that answer');
     return { sealed: await sealAnswer(record.proposal.successor, request, text) };
-  }
-
-  /** A suite 1 successor may have guardians on an earlier release, which can only read an answer in plaintext. */
-  async #findSuite1Answer(digest: string): Promise<string | null> {
-    for (const record of await this.reshares.list()) {
-      if (record.agreed === null || suiteOf(record.agreed) !== 'wardkeep-1') continue;
-      const text = await this.contents.findAnswer(record, digest);
-      if (text !== null) return text;
-    }
-    return null;
   }
 }

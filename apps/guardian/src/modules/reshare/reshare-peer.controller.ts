@@ -2,8 +2,6 @@ import { Body, Controller } from '@nestjs/common';
 import {
   type backupCopiesBody,
   type BackupCopy,
-  type HistoriesBody,
-  type HistoriesResponse,
   type namedPeopleBody,
   type namedPeopleResponse,
   type nextEpochKeysBody,
@@ -22,7 +20,6 @@ import { FederationService } from '../membership/federation.service.js';
 import { OwnCardService } from '../membership/own-card.service.js';
 import { KemKeyService } from '../peers/kem-key.service.js';
 import type { PeerCaller } from '../peers/peer-auth.service.js';
-import { RecordReportService } from '../records/record-report.service.js';
 import { ConsentQuorumService } from './consensus/consent-quorum.service.js';
 import { ReshareBatchRepository } from './state/reshare-batch.repository.js';
 import { ReshareRecordService } from './state/reshare-record.service.js';
@@ -43,7 +40,6 @@ export class ResharePeerController {
     private readonly federation: FederationService,
     private readonly own: OwnCardService,
     private readonly copies: BackupCopyService,
-    private readonly reports: RecordReportService,
     private readonly named: DetailsTransferService,
     private readonly batches: ReshareBatchRepository,
     private readonly consents: ConsentQuorumService,
@@ -77,17 +73,6 @@ export class ResharePeerController {
       copies.push(copy);
     }
     return { copies };
-  }
-
-  /** For newcomers of an earlier release. Current ones use `/peer/v1/records/reports`. */
-  @Route(PEER_API.histories)
-  async histories(
-    @Caller() { guardian }: PeerCaller,
-    @Body() { backupIds, skip }: HistoriesBody,
-  ): Promise<HistoriesResponse> {
-    const subjects = backupIds.map((id) => ({ kind: 'backup', id }) as const);
-    const { reports, isCut } = await this.reports.page({ subjects, skip }, await this.kemKeys.recipientKeyOf(guardian));
-    return { histories: reports, isCut };
   }
 
   /** New guardians take over open claims, so they need the people that the claims name. */

@@ -1,10 +1,11 @@
 // @tier full
-import { afterEach, describe, expect, it } from '@jest/globals';
+import { afterEach, describe, expect, it, jest } from '@jest/globals';
 import { encodeBase64url, generateKemKeyPair, systemRng } from '@wardkeep/crypto/internal';
 import { type Suite, suiteOf } from '@wardkeep/protocol/internal';
 import { Database } from '../../platform/database/index.js';
 import { listRows } from '../../testing/tables.js';
 import { eventually, type NodeFederation, startTestFederation } from '../../testing/test-federation.js';
+import { signSuite1Cards } from '../../testing/versions.fixture.js';
 import { PeerClient } from '../peers/peer.client.js';
 import { PartsProgressService } from './consensus/parts-progress.service.js';
 import { RecipientService } from './dealing/recipient.service.js';
@@ -19,13 +20,13 @@ const ANSWER = '/peer/v1/reshare/answer';
 describe('answers to false complaints', () => {
   let federation: NodeFederation;
   afterEach(async () => {
-    delete process.env.WARDKEEP_SUITE;
+    jest.restoreAllMocks();
     await federation?.stop();
   });
 
   /** Runs a refresh in which guardian 3 complains of every dealing, until all nodes have accepted all answers. */
-  async function refute(suite: Suite, answerPath = ANSWER) {
-    process.env.WARDKEEP_SUITE = suite;
+  async function refute(suite: Suite) {
+    if (suite === 'wardkeep-1') signSuite1Cards();
     federation = await startTestFederation(3, undefined, { openEnrolment: true });
     const nodes = federation.nodes as Nodes;
     const [first, liar] = [nodes[0], nodes[2]!];
@@ -34,7 +35,7 @@ describe('answers to false complaints', () => {
     for (const peers of nodes.map((node) => node.get(PeerClient))) {
       const post = peers.post.bind(peers);
       peers.post = async (index, path, body, options) => {
-        const response = await post(index, path === ANSWER ? answerPath : path, body, options);
+        const response = await post(index, path, body, options);
         traffic.push(body, response);
         return response;
       };
@@ -67,19 +68,17 @@ describe('answers to false complaints', () => {
     return { sent: exposedIn(traffic), stored: exposedIn(rows), peers: liar.get(PeerClient), reshareId, digest };
   }
 
-  it('put no shard or lookup id in traffic or a database, and are refused in plaintext in suite 2', async () => {
-    const { sent, stored, peers, reshareId, digest } = await refute('wardkeep-2');
-    expect([sent, stored]).toEqual([[], []]);
-    const notFound = { code: 'CONTENT_NOT_FOUND' };
-    await expect(peers.post(1, '/peer/v1/reshare/content', { name: digest })).rejects.toMatchObject(notFound);
-    const key = encodeBase64url(generateKemKeyPair(systemRng).publicKey);
-    await expect(peers.post(1, ANSWER, { reshareId, digest: reshareId, key })).rejects.toMatchObject(notFound);
-    const unreduced = { reshareId, digest, key: `____${key.slice(4)}` };
-    await expect(peers.post(1, ANSWER, unreduced)).rejects.toMatchObject({ code: 'BYTES_MALFORMED' });
-  });
-
-  it('travel in plaintext in suite 1 if peers lack the sealed route, and are still encrypted at rest', async () => {
-    const { sent, stored } = await refute('wardkeep-1', '/peer/v1/reshare/unknown');
-    expect([sent.length, stored]).toEqual([2, []]);
-  });
+  it.each(['wardkeep-1', 'wardkeep-2'] as const)(
+    'put no shard or lookup id in traffic or a database in %s',
+    async (suite) => {
+      const { sent, stored, peers, reshareId, digest } = await refute(suite);
+      expect([sent, stored]).toEqual([[], []]);
+      const notFound = { code: 'CONTENT_NOT_FOUND' };
+      await expect(peers.post(1, '/peer/v1/reshare/content', { name: digest })).rejects.toMatchObject(notFound);
+      const key = encodeBase64url(generateKemKeyPair(systemRng).publicKey);
+      await expect(peers.post(1, ANSWER, { reshareId, digest: reshareId, key })).rejects.toMatchObject(notFound);
+      const unreduced = { reshareId, digest, key: `____${key.slice(4)}` };
+      await expect(peers.post(1, ANSWER, unreduced)).rejects.toMatchObject({ code: 'BYTES_MALFORMED' });
+    },
+  );
 });

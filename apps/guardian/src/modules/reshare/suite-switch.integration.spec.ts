@@ -1,7 +1,6 @@
 // @tier full
 import { afterAll, afterEach, beforeAll, expect, it, jest } from '@jest/globals';
 import type { FederationStatus, InvitationView } from '@wardkeep/operator';
-import { NodeConfig } from '../../platform/config/node-config.js';
 import {
   eventually,
   type FederationNode,
@@ -9,6 +8,7 @@ import {
   startTestFederation,
   startTestNodes,
 } from '../../testing/test-federation.js';
+import { BELOW_FLOOR, signSuite1Cards } from '../../testing/versions.fixture.js';
 
 let federation: NodeFederation;
 let outside: NodeFederation;
@@ -23,30 +23,38 @@ afterEach(async () => {
 });
 afterAll(() => outside?.stop());
 
-const offerSuite2 = () => jest.spyOn(NodeConfig.prototype, 'offersSuite2', 'get');
 const propose = async (node: FederationNode, body: object) =>
   (await node.call('console', 'POST', '/admin/v1/reshares', { body: { reason: 'routine', ...body } })).body;
 
 it('throws GUARDIAN_OUTDATED for a newcomer that lacks the suite of the federation', async () => {
   federation = await startTestFederation(3);
-  offerSuite2().mockReturnValue(false);
+  signSuite1Cards();
   expect(await propose(federation.nodes[0]!, { joining })).toMatchObject({
     code: 'GUARDIAN_OUTDATED',
-    detail: 'suite 2 is not offered by Guardian 1',
+    detail: expect.stringMatching(/^Guardian 1 must upgrade .* to offer suite 2$/),
   });
 });
 
+it('names the guardians of a successor who are below the version floor, and proposes nothing', async () => {
+  federation = await startTestFederation(3);
+  signSuite1Cards(BELOW_FLOOR);
+  expect(await propose(federation.nodes[0]!, { leaving: [2], joining })).toMatchObject({
+    code: 'GUARDIAN_OUTDATED',
+    detail: 'Guardian 1, Guardian 3, Guardian 1 must upgrade to Wardkeep 0.19.2 or later',
+  });
+  expect(await federation.nodes[0]!.admin('GET', '/reshares')).toEqual({ reshares: [] });
+});
+
 it('proposes a required switch only once all cards offer it, and tells a newcomer', async () => {
-  const offers = offerSuite2().mockReturnValue(false);
+  const offers = signSuite1Cards();
   federation = await startTestFederation(3);
   const node = federation.nodes[0]!;
   expect(await node.admin<FederationStatus>('GET', '/federation')).toMatchObject({
     config: { suite: 'wardkeep-1' },
-    lackingSuite2: [],
   });
   expect(await propose(node, { requireSuite2: true })).toMatchObject({ code: 'GUARDIAN_OUTDATED' });
   expect(await node.admin('GET', '/reshares')).toEqual({ reshares: [] });
-  offers.mockReturnValue(true);
+  offers.mockRestore();
   expect(await propose(node, { requireSuite2: true, joining })).toMatchObject({
     switchesSuite: true,
     successor: { suite: 'wardkeep-2' },

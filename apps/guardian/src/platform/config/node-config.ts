@@ -143,12 +143,6 @@ export class NodeConfig {
     return { folder: this.folder, databaseUrl: this.options.databaseUrl };
   }
 
-  /** Whether new cards offer suite 2 even though the federation does not have it yet. */
-  get offersSuite2(): boolean {
-    // WARDKEEP_SUITE: With `wardkeep-1`, the node does not offer suite 2 to a federation that lacks it. For benchmarks and for rehearsing the switch.
-    return process.env.WARDKEEP_SUITE !== 'wardkeep-1';
-  }
-
   /** Root key file, absolute. */
   get keyFile(): string {
     return this.resolve(this.file.keyFile);

@@ -13,7 +13,7 @@ const pauseResponse = z.object({
    * `open`: this link has not paused the claim. `unconfirmed`: fewer than n − q + 1 guardians are known to hold the pause.
    * `over`: its week has passed for an item. `unsupported`: too few guardians run a release that can pause.
    */
-  status: z.enum(['open', 'unconfirmed', 'paused', 'over', 'ended', 'unsupported']),
+  status: z.enum(['open', 'unconfirmed', 'paused', 'over', 'ended']),
   /** With `paused`: the claim opens nothing before this time. */
   until: timestampField.nullable(),
   /** The texts to show, in the language of the warning. `{date}` stands for `until`, in the reader's time zone. */

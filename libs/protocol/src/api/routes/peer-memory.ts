@@ -11,7 +11,7 @@ export const PEER_MEMORY_API = {
     path: '/peer/v1/records/memory',
     summary: 'Ask if the records have a gap',
     access: PEER,
-    body: z.strictObject({}),
+    body: z.object({}),
     response: z.object({ knownUntil: timestampField.nullable(), restarts: z.array(timestampField).max(MAX_RESTARTS) }),
   },
 } as const satisfies RouteTable;

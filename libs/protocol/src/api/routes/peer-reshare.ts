@@ -3,8 +3,6 @@ import { sealedAnswerBody, sealedAnswerResponse } from '../../reshare/sealed-ans
 import {
   backupCopiesBody,
   backupCopiesResponse,
-  historiesBody,
-  historiesResponse,
   namedPeopleBody,
   namedPeopleResponse,
   nextEpochKeysBody,
@@ -61,14 +59,6 @@ export const PEER_RESHARE_API = {
     access: PEER,
     body: payloadPieceBody,
     response: payloadPieceResponse,
-  },
-  histories: {
-    method: 'POST',
-    path: '/peer/v1/reshare/histories',
-    summary: 'Get records (older releases)',
-    access: PEER,
-    body: historiesBody,
-    response: historiesResponse,
   },
   namedPeople: {
     method: 'POST',

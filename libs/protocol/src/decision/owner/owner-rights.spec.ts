@@ -2,13 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
 import { FederationSize, parseGuardianIndex } from '../../membership/federation-size.js';
 import type { SigningKeyText } from '../../statements/fields.js';
-import {
-  firstVersionDecision,
-  overrideDecision,
-  ownerDecision,
-  type OwnerActions,
-  keyToOverride,
-} from './owner-rights.js';
+import { firstVersionDecision, ownerDecision, keyToOverride } from './owner-rights.js';
 
 describe('when an owner key acts for a backup', () => {
   it.each<[string, string, string, number | null, number]>([
@@ -58,40 +52,6 @@ describe('when a node receives its first version of a backup', () => {
   });
 });
 
-describe('overrideDecision', () => {
-  const acts = (change: Partial<OwnerActions> = {}): OwnerActions => ({
-    ownerKey: 'a',
-    vetoedBy: [],
-    acts: [],
-    enrolledPolicies: new Set(),
-    isReplaced: false,
-    ...change,
-  });
-  const outcome = (backup: OwnerActions | null) => {
-    const verdict = overrideDecision(backup);
-    return verdict.allowed ? verdict.ownerKey : verdict.code;
-  };
-
-  it('targets the owner key in force if it vetoed, acted, or replaced the claimed version', () => {
-    const policy = { id: 'p', type: 'policy' };
-    expect(outcome(acts({ vetoedBy: ['a'] }))).toBe('a');
-    expect(outcome(acts({ acts: [{ id: 'c', type: 'check-in' }] }))).toBe('a');
-    expect(outcome(acts({ acts: [policy] }))).toBe('a');
-    expect(outcome(acts({ isReplaced: true }))).toBe('a');
-  });
-
-  it('gives NOTHING_TO_OVERRIDE for another key’s veto and for policies that came with versions', () => {
-    const policy = { id: 'p', type: 'policy' };
-    expect(outcome(acts())).toBe('NOTHING_TO_OVERRIDE');
-    expect(outcome(acts({ vetoedBy: ['b'] }))).toBe('NOTHING_TO_OVERRIDE');
-    expect(outcome(acts({ acts: [policy], enrolledPolicies: new Set(['p']) }))).toBe('NOTHING_TO_OVERRIDE');
-  });
-
-  it('targets another key only if the key in force has not vetoed', () => {
-    expect([[], ['b', 'a'], ['b']].map((vetoedBy) => keyToOverride('a', vetoedBy))).toEqual(['a', 'a', 'b']);
-  });
-
-  it('gives BACKUP_NOT_FOUND when the identity has no such backup', () => {
-    expect(outcome(null)).toBe('BACKUP_NOT_FOUND');
-  });
+it('overrides another key only if the key in force has not vetoed', () => {
+  expect([[], ['b', 'a'], ['b']].map((vetoedBy) => keyToOverride('a', vetoedBy))).toEqual(['a', 'a', 'b']);
 });

@@ -44,39 +44,6 @@ export function firstVersionDecision(
   );
 }
 
-type OverrideRejectionCode = 'BACKUP_NOT_FOUND' | 'NOTHING_TO_OVERRIDE';
-
-/** The actions of an owner key on a claimed backup. */
-export interface OwnerActions {
-  /** The owner key in question, base64url; usually the one in force. */
-  readonly ownerKey: string;
-  /** Owner keys whose vetoes of the claim hold for this backup. */
-  readonly vetoedBy: readonly string[];
-  /** Policies, check-ins, deletions and vetoes that the key has signed, for any backup. */
-  readonly acts: readonly { readonly id: string; readonly type: string }[];
-  /** Ids of the policies enrolled with versions, which do not count as separate actions. */
-  readonly enrolledPolicies: ReadonlySet<string>;
-  /** Whether a newer version has replaced the one that the claimant can open. */
-  readonly isReplaced: boolean;
-}
-
-/**
- * Decides whether guardians may override a backup's owner key. The key must have obstructed the claim: by a veto, a
- * check-in, a policy, a deletion or a newer version (promise 7).
- *
- * @param backup - null if the claimed identity has no such backup here
- * @returns if allowed, the owner key to override
- */
-export function overrideDecision(
-  backup: OwnerActions | null,
-): Verdict<OverrideRejectionCode, { readonly ownerKey: string }> {
-  if (backup === null) return rejection('BACKUP_NOT_FOUND', 'the claimed identity has no such backup here');
-  const { ownerKey, vetoedBy, acts, enrolledPolicies, isReplaced } = backup;
-  const hasActed = acts.some(({ id, type }) => type !== 'policy' || !enrolledPolicies.has(id));
-  if (vetoedBy.includes(ownerKey) || hasActed || isReplaced) return { allowed: true, ownerKey };
-  return rejection('NOTHING_TO_OVERRIDE', 'the owner key of the backup has done nothing that an override would undo');
-}
-
 /** The key in force, unless only other keys have vetoed: a former one, or that of another of the owner's backups. */
 export const keyToOverride = (ownerKey: string, vetoedBy: readonly string[]): string =>
   vetoedBy.includes(ownerKey) ? ownerKey : (vetoedBy[0] ?? ownerKey);

@@ -150,14 +150,14 @@ describe('the date that a guardian may sign', () => {
   const hers: Unsigned = { ownerKey: 'phone', kind: 'recovery', claimId: 'hers', endedAt: null, since: 1000 };
 
   it.each<[string, number | undefined, typeof death | undefined, object | null, unknown]>([
-    ['none for an older program', undefined, undefined, null, [undefined, false]],
-    ['any past time for the owner', 1, undefined, hers, [1, true]],
-    ['the present', NOW, undefined, null, [NOW, true]],
+    ['required of the owner', undefined, undefined, null, 'SINCE_INVALID'],
+    ['any past time for the owner', 1, undefined, hers, 1],
+    ['the present', NOW, undefined, null, NOW],
     ['not the future', NOW + 1, undefined, null, 'SINCE_INVALID'],
-    ['the death by default', undefined, death, hers, [DIED, false]],
-    ['the day of death in any time zone', DIED - 14 * 3_600_000, death, null, [DIED - 14 * 3_600_000, true]],
+    ['the death by default', undefined, death, hers, DIED],
+    ['the day of death in any time zone', DIED - 14 * 3_600_000, death, null, DIED - 14 * 3_600_000],
     ['not in her lifetime', DIED - 14 * 3_600_000 - 1, death, null, 'SINCE_INVALID'],
-    ['her own date', 1000, death, hers, [1000, true]],
+    ['her own date', 1000, death, hers, 1000],
     ['not before her own date', 999, death, hers, 'SINCE_INVALID'],
     ['not that of an undated override', 1000, death, { ...hers, claimId: null }, 'SINCE_INVALID'],
     ['not her date for another key', 1000, death, { ...hers, ownerKey: 'laptop' }, 'SINCE_INVALID'],
@@ -168,7 +168,7 @@ describe('the date that a guardian may sign', () => {
       { ownerKey: 'phone', death: proof, overrides: override ? [override] : [] },
       NOW,
     );
-    expect(verdict.allowed ? [verdict.since, verdict.needsDatedType] : verdict.code).toEqual(expected);
+    expect(verdict.allowed ? verdict.since : verdict.code).toEqual(expected);
   });
 
   it('is adopted from her earliest date', () => {

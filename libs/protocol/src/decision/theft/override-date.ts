@@ -1,6 +1,6 @@
 /** The date that a guardian may sign in an override. Times are milliseconds since 1970. */
 import type { DeathProof } from '../../statements/claims.js';
-import { compareTimes, earliest, isReached } from '../../times.js';
+import { compareTimes, earliest } from '../../times.js';
 import { rejection, type Verdict } from '../../verdict.js';
 import { isDated, type KeyOverride } from './overrides.js';
 
@@ -24,32 +24,28 @@ interface DatingFacts {
   readonly death: Pick<DeathProof, 'date'> | undefined;
 }
 
-interface OverrideDate {
-  /** Undefined if a program from before 0.12 asks for a recovery's override. */
-  readonly since: number | undefined;
-  /** Whether an `override` statement cannot express it. */
-  readonly needsDatedType: boolean;
-}
-
 /**
  * The owner can give any date in the past. Heirs cannot undo what she did in her lifetime (promise 1), so their date is not
  * before her death, unless a recovery under one of her names has reported the theft.
+ *
+ * @param asked - required in a recovery; for heirs it defaults to the day of death
  */
 export function overrideDate(
   asked: number | undefined,
   { ownerKey, overrides, death }: DatingFacts,
   now: number,
-): Verdict<'SINCE_INVALID', OverrideDate> {
+): Verdict<'SINCE_INVALID', { readonly since: number }> {
   const overridesOfKey = adoptableOverrides(overrides).filter((each) => each.ownerKey === ownerKey);
   const stolenAt = earliest(...overridesOfKey.map(({ since }) => since));
   const diedAt = death && Date.parse(death.date);
   const since = asked ?? diedAt;
-  if (since === undefined) return { allowed: true, since, needsDatedType: false };
+  if (since === undefined)
+    return rejection('SINCE_INVALID', 'give the date from which someone else could have used the key');
   if (since > now) return rejection('SINCE_INVALID', 'the date of the compromise must not be in the future');
   if (diedAt !== undefined && since < earliest(diedAt - EARLIEST_ZONE_MS, stolenAt))
     return rejection(
       'SINCE_INVALID',
       'the date of the compromise must not be before the death, or a theft that the owner reported',
     );
-  return { allowed: true, since, needsDatedType: !isReached(diedAt, since) };
+  return { allowed: true, since };
 }

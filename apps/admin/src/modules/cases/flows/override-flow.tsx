@@ -35,7 +35,7 @@ function OverrideEffect({
   return (
     <>
       <Text>
-        {t('override.text', { time })} {history?.isDated === true ? t('override.restricts') : null}
+        {t('override.text', { time })} {t('override.restricts')}
       </Text>
       {others.map((id) => (
         <Text key={id} fw={600}>
@@ -76,16 +76,7 @@ function useOverrideDate({ caseView, scope }: Props, history: KeyHistory | undef
     ],
   });
   if (history === undefined) return { since: null, body: {}, isAnswered: false, content: null };
-  const { acts, isDated } = history;
-  if (caseView.heirs === null && !isDated) {
-    const content = (
-      <>
-        <Alert color="yellow">{t('override.oldRule')}</Alert>
-        <DateEffects acts={acts} since={null} />
-      </>
-    );
-    return { since: null, body: {}, isAnswered: true, content };
-  }
+  const { acts } = history;
   const content = (
     <>
       <Text>{t(caseView.heirs === null ? 'override.ask' : 'override.askHeirs')}</Text>
@@ -136,9 +127,7 @@ function OverrideSteps(props: Props): React.JSX.Element {
   const content = (
     <>
       {effect}
-      <Text fw={600}>
-        {date.since === null ? t('override.undated') : t('override.dated', { time: format.time(date.since) })}
-      </Text>
+      {date.since === null ? null : <Text fw={600}>{t('override.dated', { time: format.time(date.since) })}</Text>}
       {(overridden?.standing ?? null) === null ? null : <Text>{t('override.moveText')}</Text>}
       <HeirsPreview history={history} since={date.since} />
       <DateDoubts acts={history?.acts ?? []} since={date.since} />

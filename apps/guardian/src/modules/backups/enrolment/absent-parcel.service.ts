@@ -36,7 +36,7 @@ const NOT_YET_KNOWN_CODES = new Set([
   'GENERATION_UNKNOWN',
   'PAYLOAD_TOO_LARGE',
   'POLICY_TOO_HIGH',
-  // A guardian that returns on a release before 0.13 accepts a commit without a spare once it has upgraded.
+  // Also from a guardian below the version floor, who accepts the commit once upgraded.
   'RECEIPTS_TOO_FEW',
   'VERSION_TOO_HIGH',
   'WRONG_EPOCH',

@@ -25,7 +25,7 @@ import {
 } from '../../statements/statement-handler.js';
 import { PendingRecordService } from '../storage/pending-record.service.js';
 import { VersionColumnsService } from '../storage/version-columns.service.js';
-import { FeatureService } from '../../peers/feature.service.js';
+import { VersionFloorService } from '../../peers/version-floor.service.js';
 
 /**
  * Handles the owner's commit, which makes a staged version current (docs/protocol/backups.md). A commit of any epoch is
@@ -54,7 +54,7 @@ export class CommitHandler implements StatementHandler<'commit'> {
     private readonly retirement: RetirementService,
     private readonly columns: VersionColumnsService,
     private readonly pending: PendingRecordService,
-    private readonly features: FeatureService,
+    private readonly floor: VersionFloorService,
   ) {}
 
   /** @param context - Omitted for a commit that is already stored. */
@@ -77,8 +77,7 @@ export class CommitHandler implements StatementHandler<'commit'> {
     if (!isFirst || epoch !== current.epoch) return commit;
     if (!hasFreshReceipts(commit, current.size, context.receivedAt))
       throw backupProblem('BACKUP_SUPERSEDED', 'the receipts of this commit have expired: enrol a new version');
-    if (commit.holders.length < current.size.minReceipts && !(await this.features.listShared()).includes('noSpare'))
-      throw backupProblem('SPARE_REQUIRED', 'a commit without a spare needs every guardian on Wardkeep 0.13 or later');
+    if (commit.holders.length < current.size.minReceipts) await this.floor.ensure();
     return commit;
   }
 

@@ -7,7 +7,7 @@ import { listRows } from '../../../testing/tables.js';
 import { backupIdOf, commitOf, NOW, ownerStatement, sealFor, stageOf, EPOCHS, receiptOf } from './enrolment.fixture.js';
 import { buildNode, type EnrolmentNode } from './enrolment-node.fixture.js';
 import { FreezeService } from '../../membership/freeze.service.js';
-import { PeerStatusService } from '../../peers/peer-status.service.js';
+import { BELOW_FLOOR, reportVersion } from '../../../testing/versions.fixture.js';
 import { AbsentParcelRepository } from '../storage/absent-parcel.repository.js';
 
 const DAY = 86_400_000;
@@ -102,17 +102,12 @@ describeOnBothEngines('when versions are committed', (databases) => {
           .map((index) => ({ index, parcel: sealed.parcels.get(index)! }));
         return { sealed, absentParcels, commit: commitOf(node.federation, 'ada', sealed, { own, others }) };
       }
-      async function report(softwareVersion: string, indexes: readonly number[]): Promise<void> {
-        for (const index of indexes)
-          await node.get(PeerStatusService).noteSuccess(index, { latencyMs: 1, softwareVersion });
-      }
 
-      it('throws SPARE_REQUIRED to a client while one guardian is outdated, but accepts the commit from a peer', async () => {
+      it('throws GUARDIAN_OUTDATED to a client with fewer than q at the version floor, but accepts the commit from a peer', async () => {
         const { sealed, ...request } = await stageWithoutSpare();
-        await report('0.13.0', node.others);
-        await report('0.12.1', node.others.slice(-1));
-        await expect(node.commits.commit(request)).rejects.toMatchObject({ code: 'SPARE_REQUIRED' });
-        await expect(accept(request.commit)).rejects.toMatchObject({ code: 'SPARE_REQUIRED' });
+        await reportVersion(node, node.others, BELOW_FLOOR);
+        await expect(node.commits.commit(request)).rejects.toMatchObject({ code: 'GUARDIAN_OUTDATED' });
+        await expect(accept(request.commit)).rejects.toMatchObject({ code: 'GUARDIAN_OUTDATED' });
         expect(await statusOf(sealed)).toBe('staged');
         await node.statements.accept({ text: request.commit }, 'peer/2');
         expect(await statusOf(sealed)).toBe('committed');
@@ -122,7 +117,6 @@ describeOnBothEngines('when versions are committed', (databases) => {
         const { config } = node.federation;
         const count = (epoch = config.epoch) =>
           node.get(AbsentParcelRepository).countWithoutSpare(node.db, { ...config, epoch });
-        await report('0.13.0', node.others);
         await node.commits.commit(request);
         expect([await statusOf(sealed), await count(), await count(config.epoch + 1)]).toEqual(['committed', 1, 0]);
         await node.statements.accept({ text: receiptOf(node.federation, sealed, node.others.at(-1)!) }, 'peer/2');

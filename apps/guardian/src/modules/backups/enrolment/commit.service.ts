@@ -37,7 +37,7 @@ export class CommitService {
    *
    * @param request - Untrusted input; anyone may submit it.
    * @throws ProblemError with a code of `requireNamedParcels` or `verifyCommit`, BACKUP_NOT_FOUND, BACKUP_SUPERSEDED,
-   *   OWNER_KEY_REPLACED, OWNER_KEY_OVERRIDDEN, SPARE_REQUIRED, NOT_SEALED, FEDERATION_FROZEN.
+   *   OWNER_KEY_REPLACED, OWNER_KEY_OVERRIDDEN, GUARDIAN_OUTDATED, NOT_SEALED, FEDERATION_FROZEN.
    */
   async commit({ commit, absentParcels }: CommitRequest): Promise<void> {
     const { body } = await fromInput(async () => {

@@ -5,7 +5,6 @@ import { DeletionHandler } from './deletion.handler.js';
 import { DroppedVersionService } from './dropped-version.service.js';
 import { DueVersionsRepository } from './due-versions.repository.js';
 import { DueVersionsService } from './due-versions.service.js';
-import { EarlyErasureService } from './early-erasure.service.js';
 import { HoldingsController } from './holdings.controller.js';
 import { HoldingsService } from './holdings.service.js';
 import { RenewalLostHandler } from './renewal-lost.handler.js';
@@ -19,14 +18,7 @@ const EXPORTED = [DroppedVersionService, DueVersionsService, HoldingsService, Re
 @Module({
   imports: [BackupStorageModule, PoliciesModule],
   controllers: [HoldingsController],
-  providers: [
-    ...EXPORTED,
-    DeletionHandler,
-    DueVersionsRepository,
-    EarlyErasureService,
-    RenewalLostHandler,
-    VersionDroppedHandler,
-  ],
+  providers: [...EXPORTED, DeletionHandler, DueVersionsRepository, RenewalLostHandler, VersionDroppedHandler],
   exports: EXPORTED,
 })
 export class BackupRetentionModule {}

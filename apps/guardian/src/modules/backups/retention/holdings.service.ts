@@ -11,7 +11,7 @@ import { Database } from '../../../platform/database/index.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { PeerClient } from '../../peers/peer.client.js';
-import { isPeerFailure, PeerRejectedError } from '../../peers/transport.js';
+import { isPeerFailure } from '../../peers/transport.js';
 import { StoredVersionRepository } from '../storage/stored-version.repository.js';
 
 /** Manifest ids. */
@@ -42,7 +42,9 @@ export class HoldingsService {
       try {
         for (let from = 0; from < manifestIds.length; from += HOLDINGS_AT_ONCE) {
           const some = manifestIds.slice(from, from + HOLDINGS_AT_ONCE);
-          const { committed, intact } = await (index === own ? this.listOwn(some) : this.#ask(index, some, signal));
+          const { committed, intact } = await (index === own
+            ? this.listOwn(some)
+            : this.peers.call(index, 'holdings', { manifestIds: some }, { signal }));
           held.committed.push(...committed);
           held.intact.push(...intact);
         }
@@ -54,20 +56,5 @@ export class HoldingsService {
     });
     await Promise.all(requests);
     return holdings;
-  }
-
-  async #ask(index: number, manifestIds: readonly string[], signal?: AbortSignal): Promise<Held> {
-    try {
-      return await this.peers.call(index, 'holdings', { manifestIds }, { signal });
-    } catch (error) {
-      if (!(error instanceof PeerRejectedError) || error.code !== 'NOT_FOUND') throw error;
-    }
-    // An earlier release lacks that route, but supplies a copy of each version that is committed there.
-    const committed: string[] = [];
-    for (const id of manifestIds) {
-      const response = await this.peers.call(index, 'backupCopies', { manifestIds: [id] }, { signal });
-      if (response.copies.length > 0) committed.push(id);
-    }
-    return { committed, intact: committed };
   }
 }

@@ -34,14 +34,14 @@ describeOnBothEngines('when a renewal is interrupted', (databases) => {
     };
   }
 
-  type Peer = 'intact' | 'damaged' | 'lacking' | 'away' | 'garbled' | 'outdated';
+  type Peer = 'intact' | 'damaged' | 'lacking' | 'away' | 'garbled' | 'refusing';
   /** The renewal's status on the first peers. The others lack it. */
   function playPeers(...peers: readonly Peer[]): void {
-    node.peers.answer = async (index, path) => {
+    node.peers.answer = async (index) => {
       const peer = peers[node.others.indexOf(index)] ?? 'lacking';
       if (peer === 'away') throw new PeerUnreachableError('CONNECTION_FAILED', 'away');
-      if (peer === 'outdated' && path === '/peer/v1/holdings') throw new PeerRejectedError('NOT_FOUND', 404);
-      if (peer === 'outdated' || peer === 'garbled') return { copies: [] };
+      if (peer === 'refusing') throw new PeerRejectedError('NOT_FOUND', 404);
+      if (peer === 'garbled') return { copies: [] };
       const ids = [renewal.sealed.manifest.id];
       return { committed: peer === 'lacking' ? [] : ids, intact: peer === 'intact' ? ids : [] };
     };
@@ -53,7 +53,7 @@ describeOnBothEngines('when a renewal is interrupted', (databases) => {
     return [(await node.find(old))?.status, (await node.find(renewal.sealed))?.status];
   }
 
-  it.each(['away', 'garbled', 'damaged'] as const)(
+  it.each(['away', 'garbled', 'refusing', 'damaged'] as const)(
     'keeps the shares for a late commit while a peer is %s',
     async (peer) => {
       playPeers(peer);
@@ -64,16 +64,11 @@ describeOnBothEngines('when a renewal is interrupted', (databases) => {
     },
   );
 
-  it.each(['lacking', 'outdated'] as const)(
-    'refunds the quota once no guardian has a commit (one is %s)',
-    async (peer) => {
-      playPeers(peer);
-      expect(await statusesOn(30)).toEqual(['committed', 'superseded']);
-      expect(await listRows(node.db, 'owners', {})).toMatchObject([
-        { used_bytes: (await node.find(old))!.stored_bytes },
-      ]);
-    },
-  );
+  it('refunds the quota once no guardian has a commit', async () => {
+    playPeers('lacking');
+    expect(await statusesOn(30)).toEqual(['committed', 'superseded']);
+    expect(await listRows(node.db, 'owners', {})).toMatchObject([{ used_bytes: (await node.find(old))!.stored_bytes }]);
+  });
 
   it('frees the slots of abandoned renewals although a guardian is away', async () => {
     playPeers('away');

@@ -36,8 +36,6 @@ export const backupProblem = defineProblems({
   POLICY_TOO_HIGH: 422,
   /** The owner key's storage quota would be exceeded. */
   QUOTA_EXCEEDED: 403,
-  /** The commit has no spare, and a guardian last reported a release that would reject it. */
-  SPARE_REQUIRED: 409,
   /** The backup version is not above the latest one; see `latestVersion`. */
   VERSION_STALE: 409,
   /** This backup version was already staged with different content. */

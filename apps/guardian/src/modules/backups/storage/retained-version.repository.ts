@@ -36,12 +36,4 @@ export class RetainedVersionRepository {
     const freed = committedBy(ownerKey).where('delete_at', '<=', freedSlotCutoff(now));
     return reader.scalar(freed.select((eb) => eb.fn.coalesce(eb.fn.sum('stored_bytes'), eb.lit(0)).as('n')));
   }
-
-  /** A page of the committed versions that have freed their slots. */
-  pageFreed(reader: Reads, now: number, limit: number, skip: number) {
-    const query = kysely.selectFrom('backups').select(['backup_id', 'manifest_id']).where('status', '=', 'committed');
-    return reader.all(
-      query.where('delete_at', '<=', freedSlotCutoff(now)).orderBy('delete_at').limit(limit).offset(skip),
-    );
-  }
 }

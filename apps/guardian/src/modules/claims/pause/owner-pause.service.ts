@@ -57,7 +57,7 @@ export class OwnerPauseService {
     if (hasEnded(snapshot, now)) return { status: 'ended', until: null };
     const until = pauseLastsUntil(snapshot.state, reachableItems(snapshot), now);
     if (snapshot.facts.pauses.length > 0 && until <= now) return { status: 'over', until: null };
-    if (pause === undefined) return { status: (await this.pauses.isSupported()) ? 'open' : 'unsupported', until: null };
+    if (pause === undefined) return { status: 'open', until: null };
     return (await this.pauses.confirm(pause)) ? { status: 'paused', until } : { status: 'unconfirmed', until: null };
   }
 
@@ -82,7 +82,7 @@ export class OwnerPauseService {
     const advice = [...(hasOpened ? [texts.opened] : []), ...(status === 'ended' ? [] : howToStop)];
     const { open, unconfirmed, again } = texts.buttons;
     const alert = mayAlert ? again : null;
-    const button = { open, unconfirmed, paused: alert, over: alert, ended: null, unsupported: null }[status];
+    const button = { open, unconfirmed, paused: alert, over: alert, ended: null }[status];
     return { status, until, page: { language, ...texts.statuses[status], button, advice, guardians } };
   }
 }

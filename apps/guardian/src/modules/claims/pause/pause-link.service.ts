@@ -5,7 +5,6 @@ import { NodeConfig } from '../../../platform/config/node-config.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
 import { PAUSE_QUERY } from '../../../platform/web/pause-redirect.js';
 import { claimProblem } from '../claim-problems.js';
-import { PauseService } from './pause.service.js';
 
 const ID_BYTES = 6;
 const MAC_BYTES = 16;
@@ -23,17 +22,14 @@ export class PauseLinkService {
   constructor(
     private readonly config: NodeConfig,
     private readonly keystore: Keystore,
-    private readonly pauses: PauseService,
   ) {}
 
   /**
    * The token is in the fragment, which browsers do not send, so it reaches no proxy and no log.
    *
    * @param recipient - Any text that is the same for each mail to one address.
-   * @returns Null while too few guardians can pause.
    */
-  async find(claimId: string, recipient: string, language: string): Promise<string | null> {
-    if (!(await this.pauses.isSupported())) return null;
+  urlOf(claimId: string, recipient: string, language: string): string {
     const link = encodeBase64url(
       this.keystore.lookupHmac(utf8(`pause-id/${claimId}/${recipient}`)).subarray(0, ID_BYTES),
     );

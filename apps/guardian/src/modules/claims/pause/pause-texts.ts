@@ -25,10 +25,6 @@ const en = {
       title: 'This claim has ended',
       text: 'It can open nothing more. If you have a warning about another claim, use the link in that email.',
     },
-    unsupported: {
-      title: 'This claim cannot be paused',
-      text: 'Too few of your guardians have updated their software. Call them at once.',
-    },
   } satisfies Statuses,
   buttons: { open: 'Pause the claim', unconfirmed: 'Try again', again: 'Alert my guardians' },
   opened:
@@ -67,10 +63,6 @@ const es: typeof en = {
     ended: {
       title: 'Esta solicitud ha terminado',
       text: 'Ya no puede abrir nada más. Si tiene un aviso sobre otra solicitud, use el enlace de ese correo.',
-    },
-    unsupported: {
-      title: 'Esta solicitud no se puede pausar',
-      text: 'Muy pocos de sus guardianes han actualizado su programa. Llámelos de inmediato.',
     },
   },
   buttons: { open: 'Pausar la solicitud', unconfirmed: 'Intentar de nuevo', again: 'Avisar a mis guardianes' },

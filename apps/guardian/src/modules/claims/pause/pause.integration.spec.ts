@@ -1,5 +1,5 @@
 // @tier full
-import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
+import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { encodeBase64url, systemRng } from '@wardkeep/crypto/internal';
 import {
   buildOwnerKey,
@@ -15,7 +15,7 @@ import { emptyPeers, OWN_INDEX } from '../../../testing/node-under-test.js';
 import { CaseTasksService } from '../../cases/case-tasks.service.js';
 import { ObjectionsController } from '../../cases/objections.controller.js';
 import { claimantFactsOf } from '../../notifications/queue/claimant-facts.js';
-import { FeatureService } from '../../peers/feature.service.js';
+import { BELOW_FLOOR, reportVersion } from '../../../testing/versions.fixture.js';
 import { DismissalService } from './dismissal.service.js';
 import { OwnerPauseService } from './owner-pause.service.js';
 import { PauseLinkService } from './pause-link.service.js';
@@ -27,12 +27,10 @@ describeOnBothEngines('pausing a claim', (databases) => {
   let sealed: SealedBackup;
   let built: BuiltClaim;
   let claimId: BuiltClaim['claim']['id'];
-  let lacking: number[];
   let holding: number[];
   beforeEach(async () => {
     ({ node, sealed, built } = await startClaimed(await databases.open()));
-    [claimId, lacking, holding] = [built.claim.id, [], node.others];
-    jest.spyOn(node.get(FeatureService), 'listLacking').mockImplementation(async () => lacking);
+    [claimId, holding] = [built.claim.id, node.others];
     node.peers.answer = async (index, path, content) =>
       path === '/peer/v1/push'
         ? { results: [{ id: claimId, accepted: holding.includes(index) }] }
@@ -40,10 +38,10 @@ describeOnBothEngines('pausing a claim', (databases) => {
   });
   afterEach(() => node.stop());
 
-  const linkOf = (recipient: string) => node.get(PauseLinkService).find(claimId, recipient, 'en');
-  const tokenOf = async (recipient = 'owner') => (await linkOf(recipient))!.split('#/pause/')[1]!;
-  const show = async () => node.get(OwnerPauseService).show(await tokenOf());
-  const tap = async (recipient?: string) => node.get(OwnerPauseService).pause(await tokenOf(recipient));
+  const linkOf = (recipient: string) => node.get(PauseLinkService).urlOf(claimId, recipient, 'en');
+  const tokenOf = (recipient = 'owner') => linkOf(recipient).split('#/pause/')[1]!;
+  const show = async () => node.get(OwnerPauseService).show(tokenOf());
+  const tap = async (recipient?: string) => node.get(OwnerPauseService).pause(tokenOf(recipient));
   const pauseAsOperator = () => codeOf(() => node.get(ObjectionsController).pause(claimId, OPERATOR));
   const signed = () => node.count('statements', "type = 'pause'");
   const task = async () =>
@@ -105,7 +103,7 @@ describeOnBothEngines('pausing a claim', (databases) => {
   });
 
   it('throws PAUSE_LINK_INVALID for a cut or altered token', async () => {
-    const token = await tokenOf();
+    const token = tokenOf();
     for (const bad of [
       '',
       '\ud800',
@@ -116,11 +114,9 @@ describeOnBothEngines('pausing a claim', (databases) => {
       expect(await codeOf(() => node.get(OwnerPauseService).pause(bad))).toBe('PAUSE_LINK_INVALID');
   });
 
-  it('is unsupported only if q guardians report an older release', async () => {
-    lacking = node.quorum;
-    expect([await linkOf('owner'), await pauseAsOperator(), await signed()]).toEqual([null, 'PAUSE_UNSUPPORTED', 0]);
-    lacking = node.fewer;
-    expect(await pauseAsOperator()).toBe('ok');
+  it('is signed even if every peer is below the version floor', async () => {
+    await reportVersion(node, node.others, BELOW_FLOOR);
+    expect([await pauseAsOperator(), await signed()]).toEqual(['ok', 1]);
   });
 
   it('alerts again for the owner after an accomplice’s pause, and after a dismissal', async () => {
@@ -185,7 +181,7 @@ describeOnBothEngines('pausing a claim', (databases) => {
 
   it('keeps the link through a reshare, and counts a former guardian’s late pause', async () => {
     await node.approve(claimId);
-    const [token, former] = [await tokenOf(), node.federation];
+    const [token, former] = [tokenOf(), node.federation];
     await node.moveOn(sealed);
     await node.takeAs(2, 'pause', { claimId }, former);
     expect(await query()).toMatchObject({ hasPause: true });

@@ -8,7 +8,6 @@ import type { OperatorCaller } from '../../../platform/http/index.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
 import { RollbackService } from '../../../platform/rollback/rollback.service.js';
 import { FederationService } from '../../membership/federation.service.js';
-import { FeatureService } from '../../peers/feature.service.js';
 import { PeerClient } from '../../peers/peer.client.js';
 import { StatementService } from '../../statements/statement.service.js';
 import { claimProblem } from '../claim-problems.js';
@@ -40,7 +39,6 @@ export class PauseService {
     private readonly db: Database,
     private readonly clock: Clock,
     private readonly federation: FederationService,
-    private readonly features: FeatureService,
     private readonly rollback: RollbackService,
     private readonly peers: PeerClient,
     private readonly statements: StatementService,
@@ -50,23 +48,13 @@ export class PauseService {
     @Inject(LOG) private readonly log: Log,
   ) {}
 
-  /** Needs n − q + 1 guardians and not all, or one corrupt guardian could prevent every pause by reporting an old release. */
-  async isSupported(): Promise<boolean> {
-    const { size, current } = await this.federation.current();
-    const lacking = await this.features.listLacking('claimPause');
-    const indexes = current.guardians.map(({ index }) => parseGuardianIndex(index));
-    return size.blocksEveryQuorum(indexes.filter((index) => !lacking.includes(index)));
-  }
-
   /**
    * Signs one pause for each objector, and another once operators have dismissed that one. An earlier pause by the claimant's
    * accomplice must not keep the owner's from alerting the guardians.
    *
-   * @throws ProblemError CLAIM_NOT_FOUND, CLAIM_CLOSED, PAUSE_UNSUPPORTED, DATABASE_PUT_BACK
+   * @throws ProblemError CLAIM_NOT_FOUND, CLAIM_CLOSED, DATABASE_PUT_BACK
    */
   async pause(claimId: StatementId, { link, operator }: Objector): Promise<Pause> {
-    if (!(await this.isSupported()))
-      throw claimProblem('PAUSE_UNSUPPORTED', 'too few guardians run a release that can pause a claim');
     // A pause conflicts with no other statement, so a node that has not caught up with its peers may sign one.
     await this.rollback.ensure();
     const before = this.findOwn(await this.claimStatus.get(this.db, claimId), link);

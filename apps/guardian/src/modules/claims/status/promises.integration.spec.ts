@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { type BuiltClaim, type SealedBackup, EMPTY_PLAN } from '@wardkeep/protocol/internal';
 import { originOf } from '@wardkeep/testing';
-import { codeOf, DELAY, IDENTITY, keyOf, OPERATOR, textOf } from '../../../testing/claimants.fixture.js';
+import { DELAY, IDENTITY, keyOf, OPERATOR, textOf } from '../../../testing/claimants.fixture.js';
 import type { RecoveryNode } from '../../../testing/claims-node.fixture.js';
 import { describeOnBothEngines } from '../../../testing/databases.js';
 import { DAY, INHERITANCE_POLICY } from '../../../testing/heirs.fixture.js';
@@ -148,19 +148,11 @@ describeOnBothEngines('when a node derives an owner’s state from its records',
     ]);
     const backupId = idOf(next);
     await node.votes.vote(claimId, { decision: 'approve', ...PAPERS }, OPERATOR);
-    await node.overrides.override(claimId, { ...PAPERS, backupId }, OPERATOR);
+    await node.overrides.override(claimId, { ...PAPERS, backupId, since: 0 }, OPERATOR);
     for (const index of node.fewer)
-      await node.takeAs(index, 'override', { claimId, backupId, ownerKey: textOf(keyOf('ada')) });
+      await node.takeAs(index, 'dated-override', { claimId, backupId, ownerKey: textOf(keyOf('ada')), since: 0 });
     node.clock.time += 7 * DAY;
     expect([await ada.release(stopped, first), await ada.release(stopped, next)]).toEqual(['CLAIM_VETOED', 'ok']);
-  });
-
-  it('lets guardians override a key on an item for what it did to another', async () => {
-    const other = await ada.addItem();
-    await mail.checkIn();
-    const { id } = (await ada.approvedClaim()).claim;
-    await node.votes.vote(id, { decision: 'approve', ...PAPERS }, OPERATOR);
-    expect(await codeOf(() => node.overrides.override(id, { ...PAPERS, backupId: idOf(other) }, OPERATOR))).toBe('ok');
   });
 
   it('overrides a key on all her items in one action, which voids a thief’s conditions on each', async () => {
@@ -168,8 +160,9 @@ describeOnBothEngines('when a node derives an owner’s state from its records',
     const built = await ada.approvedClaim();
     const { id: claimId } = built.claim;
     await node.votes.vote(claimId, { decision: 'approve', ...PAPERS }, OPERATOR);
-    const override = () => node.overrides.override(claimId, { ...PAPERS, backupId: idOf(first) }, OPERATOR);
-    expect(await codeOf(override)).toBe('NOTHING_TO_OVERRIDE');
+    const since = node.clock.now();
+    node.clock.time += 1;
+    const override = () => node.overrides.override(claimId, { ...PAPERS, backupId: idOf(first), since }, OPERATOR);
     const paths = { recovery: { delaySeconds: 300 * 86_400 } };
     await node.sayAs('ada', 'policy', { backupId: idOf(other), number: 2, paths, plan: null, parcelDigests: [] });
     const offered = async (sealed: SealedBackup) =>
@@ -182,7 +175,8 @@ describeOnBothEngines('when a node derives an owner’s state from its records',
     expect(overrides.map(({ backupId }) => backupId)).toEqual(backupIds);
     expect([await offered(other), await offered(planted)]).toMatchObject([null, { backupIds: [idOf(planted)] }]);
     for (const { backupId, ownerKey } of overrides)
-      for (const index of node.fewer) await node.takeAs(index, 'override', { claimId, backupId, ownerKey });
+      for (const index of node.fewer)
+        await node.takeAs(index, 'dated-override', { claimId, backupId, ownerKey, since });
     expect(await ada.release(built, other)).toBe('DELAY_NOT_OVER');
     node.clock.time += 7 * DAY;
     expect(await ada.release(built, other)).toBe('ok');

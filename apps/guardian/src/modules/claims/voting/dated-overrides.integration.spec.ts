@@ -1,5 +1,5 @@
 // @tier full
-import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
+import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { overrideRequest } from '@wardkeep/operator';
 import type { BuiltClaim, SealedBackup } from '@wardkeep/protocol/internal';
 import { originOf } from '@wardkeep/testing';
@@ -7,7 +7,7 @@ import { codeOf, EPOCHS, IDENTITY, keyOf, OPERATOR, textOf } from '../../../test
 import { buildRecoveryNode, type RecoveryNode } from '../../../testing/claims-node.fixture.js';
 import { describeOnBothEngines, epochsOn } from '../../../testing/databases.js';
 import { APPROVE, DAY, DEATH, HEIR, heirsOn, INHERITANCE_POLICY, NOTARY } from '../../../testing/heirs.fixture.js';
-import { FeatureService } from '../../peers/feature.service.js';
+import { BELOW_FLOOR, reportVersion } from '../../../testing/versions.fixture.js';
 import { OverrideRecordService } from '../status/override-record.service.js';
 import { OverrideRevocationService } from './override-revocation.service.js';
 
@@ -21,11 +21,8 @@ describeOnBothEngines('a dated override', (databases) => {
     let built: BuiltClaim;
     let about: { claimId: BuiltClaim['claim']['id']; backupId: string };
     let since: number;
-    let lacking: number[];
     beforeEach(async () => {
       node = await buildRecoveryNode(await databases.open(), build);
-      lacking = [];
-      jest.spyOn(node.get(FeatureService), 'listLacking').mockImplementation(async () => lacking);
       sealed = await node.enrol('ada', undefined, { heirs: INHERITANCE_POLICY });
       since = node.clock.now() + DAY;
       node.clock.time += 2 * DAY;
@@ -64,10 +61,10 @@ describeOnBothEngines('a dated override', (databases) => {
       await node.sweeper.sweep();
     };
 
-    it('can be signed before the thief has done anything, unlike one without a date', async () => {
+    it('can be signed before the thief has done anything, but not without a date', async () => {
       const { backupId } = (await node.enrol('laptop')).manifest.body.header;
       node.clock.time += DAY;
-      expect(await override({ backupId })).toBe('NOTHING_TO_OVERRIDE');
+      expect(await override({ backupId })).toBe('SINCE_INVALID');
       expect(await override({ backupId, since: node.clock.now() })).toBe('ok');
     });
 
@@ -179,26 +176,35 @@ describeOnBothEngines('a dated override', (databases) => {
       expect(await override({ ownerKey, since }, claim.id)).toBe('ok');
     });
 
-    it('refuses invalid requests, and all until every guardian has upgraded', async () => {
+    it('refuses invalid requests, and all while fewer than q guardians are at the version floor', async () => {
       const future = { since: node.clock.now() + 1 };
       expect([
         await revoke(),
         await override(future),
         await override({ since, ownerKey: textOf(keyOf('bo')) }),
       ]).toEqual(['OVERRIDE_NOT_FOUND', 'SINCE_INVALID', 'NOTHING_TO_OVERRIDE']);
-      lacking = [2];
-      expect([await override({ since }), await revoke()]).toEqual(Array(2).fill('OVERRIDE_DATES_UNSUPPORTED'));
+      await reportVersion(node, node.quorum, BELOW_FLOOR);
+      expect([await override({ since }), await revoke()]).toEqual(Array(2).fill('GUARDIAN_OUTDATED'));
       expect((await snapshot()).facts.overrides).toEqual([]);
-      lacking = [];
+      await reportVersion(node, node.quorum);
       await complete();
       expect([await revoke({ since }), await revoke(future), await override({})]).toEqual(
         Array(3).fill('SINCE_INVALID'),
       );
     });
 
+    it('is completed beside a half-signed undated override, with which it forms no quorum', async () => {
+      for (const index of node.fewer) await node.takeAs(index, 'override', { ...about, ownerKey });
+      expect(await override({ since })).toBe('ok');
+      expect((await snapshot()).backups[0]!.overrides).toEqual([]);
+      await complete();
+      await pass(7);
+      expect((await snapshot()).backups[0]).toMatchObject({ vetoedBy: [], overrides: [{ since }] });
+    });
+
     it('is not what a recovery’s `override` with a date means, which q guardians can revoke too', async () => {
-      expect(await override({})).toBe('ok');
-      for (const index of node.fewer)
+      for (const index of node.quorum) await node.voteAs(index, about.claimId);
+      for (const index of node.quorum)
         await node.takeAs(index, 'override', { ...about, ownerKey, since: node.clock.now() });
       await pass(7);
       expect((await snapshot()).backups[0]).toMatchObject({ vetoedBy: [], overrides: [{ since: null }] });

@@ -15,13 +15,13 @@ import { Clock } from '../../../platform/clock/clock.js';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import type { OperatorCaller } from '../../../platform/http/index.js';
 import { FederationService } from '../../membership/federation.service.js';
-import { FeatureService } from '../../peers/feature.service.js';
+import { VersionFloorService } from '../../peers/version-floor.service.js';
 import { ReadinessGuardService } from '../../peers/readiness-guard.service.js';
 import { claimProblem } from '../claim-problems.js';
 import type { ClaimContext } from '../status/claim-snapshot.js';
 import { ClaimStatusService } from '../status/claim-status.service.js';
 import { DecisionService } from './decision.service.js';
-import { requireRoom, requireUpgraded } from './own-overrides.js';
+import { requireRoom } from './own-overrides.js';
 import { StatementRepository } from '../../statements/statement.repository.js';
 
 interface Revocation {
@@ -37,7 +37,7 @@ export class OverrideRevocationService {
     private readonly db: Database,
     private readonly clock: Clock,
     private readonly federation: FederationService,
-    private readonly features: FeatureService,
+    private readonly floor: VersionFloorService,
     private readonly readiness: ReadinessGuardService,
     private readonly claimStatus: ClaimStatusService,
     private readonly decisions: DecisionService,
@@ -47,7 +47,7 @@ export class OverrideRevocationService {
   /**
    * Any current guardian can sign, also after the claim has ended. Repeating it changes nothing.
    *
-   * @throws ProblemError OVERRIDE_DATES_UNSUPPORTED, CLAIM_NOT_FOUND, OVERRIDE_NOT_FOUND, SINCE_INVALID
+   * @throws ProblemError GUARDIAN_OUTDATED, CLAIM_NOT_FOUND, OVERRIDE_NOT_FOUND, SINCE_INVALID
    */
   async revoke(
     claimId: StatementId,
@@ -55,7 +55,7 @@ export class OverrideRevocationService {
     operator: OperatorCaller,
   ): Promise<void> {
     await this.readiness.ensure();
-    requireUpgraded(await this.features.listLacking('datedOverrides'));
+    await this.floor.ensure();
     await this.db.write(async (tx) => {
       const snapshot = await this.claimStatus.get(tx, claimId);
       const keys = snapshot.facts.overrides.map((each) => each.ownerKey).filter((key) => key === (ownerKey ?? key));
@@ -65,7 +65,7 @@ export class OverrideRevocationService {
     });
   }
 
-  /** Like {@link revoke}, in the transaction of a caller that has checked the guardians' releases. */
+  /** Like {@link revoke}, in the transaction of a caller that has checked the version floor. */
   async sign(tx: Tx, context: ClaimContext, revocation: Revocation, operator: OperatorCaller): Promise<void> {
     await this.#signOne(tx, context, revocation, operator);
     for (const adopter of await this.#listAdopters(tx, context, revocation))

@@ -22,15 +22,6 @@ export function requireRoom(count: number): void {
     );
 }
 
-/** @param lacking - The guardians whose release has no dated overrides. */
-export function requireUpgraded(lacking: readonly number[]): void {
-  if (lacking.length > 0)
-    throw claimProblem(
-      'OVERRIDE_DATES_UNSUPPORTED',
-      `guardian ${lacking.join(', ')} must upgrade before an override can be dated, adopted or revoked`,
-    );
-}
-
 const candidateOf = ({ row, backupId, vetoedBy, enrolledAt, overrides }: ItemSnapshot) => ({
   backupId,
   identity: encodeBase64url(row.lookup_tag),
@@ -88,7 +79,7 @@ export function withinReach(
   { backups, wills }: ClaimSnapshot,
   backupIds: readonly string[],
   chosenId: string,
-  since: number | undefined,
+  since: number,
 ): string[] {
   const beyond = [...backups, ...wills].filter((item) => isBeyondOverride(item, since)).map(({ backupId }) => backupId);
   if (backupIds.includes(chosenId) && beyond.includes(chosenId))

@@ -45,7 +45,7 @@ export class FoundingService {
    * Proposes and signs a founding config.
    *
    * @param bundles - Cards of all guardians in index order. This node's card is prepended if it is missing.
-   * @throws ProblemError ALREADY_SEALED, ALREADY_SIGNED, or a validation error's code.
+   * @throws ProblemError ALREADY_SEALED, ALREADY_SIGNED, GUARDIAN_OUTDATED, or a validation error's code.
    */
   async propose(
     operator: OperatorCaller,
@@ -60,6 +60,7 @@ export class FoundingService {
     const key = this.keystore.signingKey(FOUNDING_EPOCH);
     const config = await fromInput(() => proposeConfig({ ...proposal, cards, issuedAt }, key));
     const announced = members.map(({ announcement }) => announcement);
+    await this.preflight.requireFloor(config, announced);
     await this.#keepSigned(operator, 'federation.propose', config, announced);
     this.ceremony.changed();
     return this.ceremony.get(config.id);
@@ -68,8 +69,8 @@ export class FoundingService {
   /**
    * Runs the preflight and signs a config whose fingerprint the operators have compared out of band. Idempotent.
    *
-   * @throws ProblemError PROPOSAL_NOT_FOUND, ALREADY_SEALED, ALREADY_SIGNED, CARD_REPLACED, PREFLIGHT_FAILED with
-   *   `failures`.
+   * @throws ProblemError PROPOSAL_NOT_FOUND, ALREADY_SEALED, ALREADY_SIGNED, CARD_REPLACED, GUARDIAN_OUTDATED,
+   *   PREFLIGHT_FAILED with `failures`.
    */
   async sign(operator: OperatorCaller, configId: string): Promise<StoredConfig> {
     const stored = await this.ceremony.get(configId);
@@ -84,6 +85,7 @@ export class FoundingService {
     }
     const failures = await this.preflight.run(stored.config);
     if (failures.length > 0) throw ceremonyProblem('PREFLIGHT_FAILED', failures[0]?.detail, { failures });
+    await this.preflight.requireFloor(stored.config);
     await this.ceremony.requireKeys(stored.config);
     // More signatures may have arrived during the preflight.
     const { config } = await this.ceremony.get(configId);

@@ -4,22 +4,26 @@ import {
   CEREMONY_API,
   findPreflightFailures,
   type Guardian,
+  isBelowFloor,
   LIMITS,
+  NODE_API,
   type PeerProbeResult,
   type PreflightFailure,
   type PreflightReport,
   type PreflightResponse,
   type ProposedConfig,
   PROTOCOL_VERSION,
+  type UrlAnnouncement,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
 import { AnnouncementRepository } from '../../membership/announcement.repository.js';
 import { HelloClient, HelloError } from '../../peers/hello.client.js';
 import { NodeClient } from '../../peers/node.client.js';
-import { PeerRejectedError } from '../../peers/transport.js';
+import { isPeerFailure, PeerRejectedError } from '../../peers/transport.js';
 import { OwnCardService } from '../../membership/own-card.service.js';
 import { proposalOf } from './ceremony.service.js';
+import { requireCardsAtFloor } from '../../peers/version-floor.service.js';
 
 const HELLO_TIMEOUT_MS = 5000;
 /** Long, because the other node probes all of its own peers before it responds. */
@@ -63,6 +67,25 @@ export class PreflightService {
     return findPreflightFailures(config, new Map(responded));
   }
 
+  /**
+   * A node keeps its first card through upgrades, so a founder whose card is below the floor is asked what it runs now.
+   *
+   * @param announced - Announcements that are not stored yet.
+   * @throws ProblemError GUARDIAN_OUTDATED.
+   */
+  async requireFloor({ guardians }: ProposedConfig, announced: readonly UrlAnnouncement[] = []): Promise<void> {
+    const behind: Guardian[] = [];
+    for (const guardian of guardians) {
+      const { signingKey, card } = guardian;
+      if (signingKey === this.own.key || !isBelowFloor(card.body.softwareVersion)) continue;
+      const announcement =
+        announced.find(({ body }) => body.signer.key === signingKey) ?? (await this.announcements.find(signingKey));
+      const version = await this.#askVersion(announcement?.body.urls ?? []);
+      if (isBelowFloor(version ?? card.body.softwareVersion)) behind.push(guardian);
+    }
+    requireCardsAtFloor(behind);
+  }
+
   /** @returns The result of probing all other guardians of the config from this node. */
   async report(config: ProposedConfig): Promise<PreflightResponse> {
     const now = this.clock.now();
@@ -100,6 +123,17 @@ export class PreflightService {
         }
       }),
     );
+  }
+
+  async #askVersion(urls: readonly string[]): Promise<string | null> {
+    try {
+      const { body } = await this.nodes.call(urls, NODE_API.hello.path, { method: 'GET', timeoutMs: HELLO_TIMEOUT_MS });
+      return NODE_API.hello.response.safeParse(body).data?.softwareVersion ?? null;
+    } catch (error) {
+      if (!isPeerFailure(error)) throw error;
+      this.log.info({ urls, err: error }, 'founder did not report its version');
+      return null;
+    }
   }
 
   async #ask(config: ProposedConfig, guardian: Guardian): Promise<PreflightReport | null> {

@@ -1,6 +1,6 @@
 // Derives the conditions about other guardians from the last probe of each.
 import type { ConditionFinding } from '@wardkeep/operator';
-import { type FederationSize, LIMITS } from '@wardkeep/protocol/internal';
+import { type FederationSize, isBelowFloor, LIMITS, VERSION_FLOOR } from '@wardkeep/protocol/internal';
 import { finding, type Observations } from './condition-state.js';
 
 /** Guardians reject each other's requests beyond this difference. */
@@ -35,6 +35,12 @@ function findingOf(
   if (peers.length === 0) return null;
   const named = peers.map((peer) => `${peer.name} (${describe(peer)})`);
   return finding(`${lead}: ${named.join(', ')}.`, { guardians: indexesOf(peers) });
+}
+
+function describeVersion({ softwareVersion, problem }: ProbedPeer): string {
+  const version = VERSION.exec(softwareVersion ?? '')?.[0] ?? 'unknown version';
+  const seen = problem === null ? version : `${version} when last available`;
+  return isBelowFloor(softwareVersion) ? `${seen}; must upgrade to ${VERSION_FLOOR} or later` : seen;
 }
 
 /** @param peers - Every other guardian of the current config. */
@@ -74,8 +80,7 @@ export function observePeers(size: FederationSize, self: Self, peers: readonly P
     'version-skew': findingOf(
       `This node runs ${self.softwareVersion}, unlike`,
       peers.filter(({ softwareVersion }) => softwareVersion !== null && softwareVersion !== self.softwareVersion),
-      ({ softwareVersion, problem }) =>
-        `${VERSION.exec(softwareVersion ?? '')?.[0] ?? 'unknown version'}${problem === null ? '' : ' when last available'}`,
+      describeVersion,
     ),
   };
 }

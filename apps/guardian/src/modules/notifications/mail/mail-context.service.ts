@@ -46,7 +46,7 @@ export class MailContextService {
       role: place.role,
       federation: membership.name,
       portal: this.config.file.publicUrl,
-      pauseLink: isOver ? undefined : await this.#findPauseLink(message, topic, language),
+      pauseLink: isOver ? undefined : this.#findPauseLink(message, topic, language),
       guardians: await this.changes.listAddresses(membership),
     };
   }
@@ -79,9 +79,9 @@ export class MailContextService {
     return (await this.people.list(claim, rows, derived)).find((each) => each.recipient === recipient);
   }
 
-  async #findPauseLink({ place, recipient }: MailMessage, { claim }: Topic, language: string) {
+  #findPauseLink({ place, recipient }: MailMessage, { claim }: Topic, language: string) {
     if (claim === undefined || place.role !== 'owner') return undefined;
-    return (await this.pauseLinks.find(claim.claim_id, recipient, language)) ?? undefined;
+    return this.pauseLinks.urlOf(claim.claim_id, recipient, language);
   }
 }
 

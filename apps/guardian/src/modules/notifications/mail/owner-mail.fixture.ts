@@ -1,5 +1,4 @@
 // One node, an owner with one address for all her items, and peers that say what they have mailed.
-import { jest } from '@jest/globals';
 import { systemRng } from '@wardkeep/crypto/internal';
 import {
   buildPolicy,
@@ -13,7 +12,6 @@ import { keyOf, type VersionChoices } from '../../../testing/claimants.fixture.j
 import { INHERITANCE_POLICY } from '../../../testing/heirs.fixture.js';
 import { startOwnerNode } from '../../claims/status/owner-node.fixture.js';
 import { FederationService } from '../../membership/federation.service.js';
-import { FeatureService } from '../../peers/feature.service.js';
 import { headerOf } from '../mailing-node.fixture.js';
 
 export const ADA = 'ada@example.org';
@@ -26,7 +24,6 @@ export async function startOwnerMail(database: Parameters<typeof startOwnerNode>
   const { node, mail } = started;
   const server = await mail.start();
   const peers = { say: (_: SentMailQuery): Partial<SentMailResponse> => ({}), toldOff: 0 };
-  jest.spyOn(node.get(FeatureService), 'listLacking').mockResolvedValue([]);
   const { answer } = node.peers;
   node.peers.answer = async (index, path, body) => {
     if (path === '/peer/v1/sent-mail') return { canSend: false, sentAt: null, ...peers.say(body as SentMailQuery) };

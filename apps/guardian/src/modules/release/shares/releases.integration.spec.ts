@@ -166,28 +166,16 @@ describeOnBothEngines('when shares are released', (databases) => {
       expect(await codeOf(() => takeOver())).toBe('CLAIM_VETOED');
     });
 
-    it('releases 7 days after q overrides of a vetoing key, which a later rejection does not undo', async () => {
-      await node.votes.vote(built.claim.id, { decision: 'approve', ...PAPERS }, OPERATOR);
+    it('releases 7 days after q undated overrides of a vetoing key, which a later rejection does not undo', async () => {
       const { backupId } = sealed.manifest.body.header;
-      const request = { backupId, ...PAPERS };
-      expect(await codeOf(() => node.overrides.override(built.claim.id, request, OPERATOR))).toBe(
-        'NOTHING_TO_OVERRIDE',
-      );
       await veto();
       const override = (index: number) => {
         const fields = { claimId: built.claim.id, backupId, ownerKey: textOf(keyOf('ada')) };
         return node.statements.accept({ text: node.signAs(index, 'override', fields).text }, `peer/${index}`);
       };
-      node.gate.isOpen = false;
-      expect(await codeOf(() => node.overrides.override(built.claim.id, request, OPERATOR))).toBe('NOT_ACTING');
-      node.gate.isOpen = true;
-      await node.overrides.override(built.claim.id, request, OPERATOR);
-      node.clock.time += 1;
-      await node.overrides.override(built.claim.id, request, OPERATOR);
-      expect(await node.count('statements', "type = 'override'")).toBe(1);
-      for (const index of node.fewer) await override(index);
+      for (const index of node.quorum) await override(index);
       expect(await node.count('owner_key_overrides')).toBe(0);
-      for (const index of node.fewer) await node.voteAs(index, built.claim.id);
+      for (const index of node.quorum) await node.voteAs(index, built.claim.id);
       expect(await node.count('owner_key_overrides')).toBe(1);
       node.clock.time += WEEK - 1;
       expect(await codeOf(() => release())).toBe('CLAIM_VETOED');
@@ -197,12 +185,20 @@ describeOnBothEngines('when shares are released', (databases) => {
       expect(await node.count('owner_key_overrides')).toBe(1);
     });
 
-    it('requires the guardian’s own approval and matching documents for an override', async () => {
+    it('requires a ready node, its own approval and matching documents for an override, and signs it once', async () => {
       await veto();
-      const request = { backupId: sealed.manifest.body.header.backupId, ...PAPERS };
+      const request = { backupId: sealed.manifest.body.header.backupId, since: 0, ...PAPERS };
       expect(await codeOf(() => node.overrides.override(built.claim.id, request, OPERATOR))).toBe('NOT_APPROVED_HERE');
       const other = { ...request, identity: { ...IDENTITY, surname: 'Other' } };
       expect(await codeOf(() => node.overrides.override(built.claim.id, other, OPERATOR))).toBe('IDENTITY_MISMATCH');
+      await node.votes.vote(built.claim.id, { decision: 'approve', ...PAPERS }, OPERATOR);
+      node.gate.isOpen = false;
+      expect(await codeOf(() => node.overrides.override(built.claim.id, request, OPERATOR))).toBe('NOT_ACTING');
+      node.gate.isOpen = true;
+      await node.overrides.override(built.claim.id, request, OPERATOR);
+      node.clock.time += 1;
+      await node.overrides.override(built.claim.id, request, OPERATOR);
+      expect(await node.count('statements', "type = 'dated-override'")).toBe(1);
     });
 
     it('does not count a correct guess as a failure, whichever guardian got the release request', async () => {

@@ -1,6 +1,6 @@
 // @tier full
 import { rm } from 'node:fs/promises';
-import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
+import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import type { AfterRestoreResponse, OutlookResponse } from '@wardkeep/operator';
 import { backUpNode } from '../../../node/back-up-node.js';
 import { restoreNode } from '../../../node/restore-node.js';
@@ -17,9 +17,7 @@ import {
   startTestFederation,
 } from '../../../testing/test-federation.js';
 import { FederationService } from '../../membership/federation.service.js';
-import { FeatureService } from '../../peers/feature.service.js';
-import { PeerClient } from '../../peers/peer.client.js';
-import { PeerRejectedError } from '../../peers/transport.js';
+import { BELOW_FLOOR, reportVersion } from '../../../testing/versions.fixture.js';
 import { MemoryService } from '../../records/memory.service.js';
 import { type Enrolled, enrolOn } from '../../reshare/enrolled.fixture.js';
 import { LostRenewalService } from './lost-renewal.service.js';
@@ -39,14 +37,6 @@ async function restart(node: FederationNode): Promise<void> {
   await node.stop();
   await node.start();
   await eventually(() => isActing(node));
-}
-
-/** The node's peers run a release without the route. */
-function outdatePeers(node: FederationNode): void {
-  const peers = node.get(PeerClient);
-  const post = peers.post.bind(peers);
-  peers.post = (index, path, ...rest) =>
-    path.endsWith('/memory') ? Promise.reject(new PeerRejectedError('NOT_FOUND', 404)) : post(index, path, ...rest);
 }
 
 describeOnBothEngines('when guardians of a 2-of-3 federation are restored by declaration', (databases) => {
@@ -92,10 +82,9 @@ describeOnBothEngines('when guardians of a 2-of-3 federation are restored by dec
     for (const node of nodes.slice(0, count)) await eventually(() => isActing(node));
   }
 
-  it('resumes without a new wait once a second unrestored guardian is back, even of an earlier release', async () => {
+  it('resumes without a new wait once a second unrestored guardian is back', async () => {
     await nodes[2].stop();
     await declare(1);
-    outdatePeers(nodes[0]);
     expect((await settle(nodes[0])).paused).toMatchObject({ silent: [3] });
     await nodes[2].start();
     await eventually(() => isActing(nodes[2]));
@@ -107,7 +96,6 @@ describeOnBothEngines('when guardians of a 2-of-3 federation are restored by dec
   it('stays paused until it restarts all waits, and drops the lost renewal with q guardians', async () => {
     await declare(2);
     const [first, second, survivor] = nodes;
-    outdatePeers(first);
     for (const node of [first, second]) expect((await settle(node)).paused).not.toBeNull();
     await restart(first);
     expect((await settle(first)).paused).not.toBeNull();
@@ -118,9 +106,9 @@ describeOnBothEngines('when guardians of a 2-of-3 federation are restored by dec
     for (const node of nodes) expect(await settle(node)).toMatchObject({ paused: null, restartedAt });
 
     await expect(first.get(LostRenewalService).requireNone()).rejects.toMatchObject({ code: 'RENEWALS_LOST' });
-    const lacking = jest.spyOn(first.get(FeatureService), 'listLacking').mockImplementation(async () => [3]);
-    await expect(first.admin('POST', '/afresh/drop-renewals')).rejects.toThrow('DROP_UNSUPPORTED');
-    lacking.mockRestore();
+    await reportVersion(first, [2, 3], BELOW_FLOOR);
+    await expect(first.admin('POST', '/afresh/drop-renewals')).rejects.toThrow('GUARDIAN_OUTDATED');
+    await reportVersion(first, [2, 3]);
     await first.admin('POST', '/afresh/drop-renewals');
     expect((await first.admin('POST', '/afresh/drop-renewals')).lostRenewals).toEqual({ count: 1, unsigned: 0 });
     await survivor.admin('POST', '/afresh/drop-renewals');

@@ -20,7 +20,7 @@ import { HoldingsService } from '../../backups/retention/holdings.service.js';
 import { StoredVersionRepository } from '../../backups/storage/stored-version.repository.js';
 import { VersionColumnsService } from '../../backups/storage/version-columns.service.js';
 import { FederationService } from '../../membership/federation.service.js';
-import { FeatureService } from '../../peers/feature.service.js';
+import { VersionFloorService } from '../../peers/version-floor.service.js';
 import { ReadinessGuardService } from '../../peers/readiness-guard.service.js';
 import { StatementStoreService } from '../../statements/statement-store.service.js';
 import { StatementService } from '../../statements/statement.service.js';
@@ -29,8 +29,6 @@ import { HealthStateRepository } from '../health-state.repository.js';
 const reject = defineProblems({
   /** A repair waits until the guardians have dropped the renewals that a restore lost. */
   RENEWALS_LOST: 409,
-  /** A renewal can be dropped only once every guardian runs release 0.11 or later. */
-  DROP_UNSUPPORTED: 409,
 });
 
 const PAGE = 100;
@@ -61,7 +59,7 @@ export class LostRenewalService implements OnApplicationBootstrap {
     private readonly db: Database,
     private readonly federation: FederationService,
     private readonly readiness: ReadinessGuardService,
-    private readonly features: FeatureService,
+    private readonly floor: VersionFloorService,
     private readonly versions: StoredVersionRepository,
     private readonly columns: VersionColumnsService,
     private readonly holdings: HoldingsService,
@@ -112,20 +110,17 @@ export class LostRenewalService implements OnApplicationBootstrap {
    */
   async requireNone(): Promise<void> {
     if (!(await this.#queue.run(() => this.#refresh())).some(({ isWithMinority }) => isWithMinority)) return;
-    if ((await this.features.listLacking('lostRenewals')).length > 0) return;
     throw reject('RENEWALS_LOST', 'the guardians must first drop the renewals that a restore has lost');
   }
 
   /**
    * Asks the peers again, and signs for each renewal that is still lost. It can be repeated.
    *
-   * @throws ProblemError DROP_UNSUPPORTED, and as `ReadinessGuardService.ensure`.
+   * @throws ProblemError GUARDIAN_OUTDATED, and as `ReadinessGuardService.ensure`.
    */
   async drop(operator: OperatorCaller): Promise<void> {
     await this.readiness.ensure();
-    const lacking = await this.features.listLacking('lostRenewals');
-    if (lacking.length > 0)
-      throw reject('DROP_UNSUPPORTED', `these guardians must upgrade first: ${lacking.join(', ')}`);
+    await this.floor.ensure();
     await this.#queue.run(async () => {
       for (const { backupId, unsigned } of await this.#refresh())
         for (const id of unsigned) {

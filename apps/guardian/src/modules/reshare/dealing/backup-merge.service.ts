@@ -87,7 +87,7 @@ export class BackupMergeService {
   }
 }
 
-/** The statements in a copy, as a report without times. A format 1 node supplies nothing else. */
+/** The statements in a copy, as a report without times. They are all that this node has if no guardian reports. */
 function reportOf({ policy, policyParcels, planKey, said }: BackupCopy, index: number): HistoryReport {
   const undated = { receivedAt: 0, planKey };
   const entries = [

@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { reshareRequest } from '@wardkeep/operator';
 import {
+  hasGuardian,
   parseGuardianIndex,
   proposalDecision,
   type ProposedSuccessor,
@@ -18,6 +19,7 @@ import { requireAllowed } from '../../../platform/problem/index.js';
 import { SerialQueue } from '../../../platform/tasks/serial-queue.js';
 import { AnnouncementRepository } from '../../membership/announcement.repository.js';
 import { FederationService } from '../../membership/federation.service.js';
+import { requireCardsAtFloor } from '../../peers/version-floor.service.js';
 import { ReadinessGuardService } from '../../peers/readiness-guard.service.js';
 import { ReshareRecordService } from '../state/reshare-record.service.js';
 import { ReshareSignerService } from '../state/reshare-signer.service.js';
@@ -49,7 +51,7 @@ export class ProposalService {
   /**
    * Proposes the next epoch and agrees to it.
    *
-   * @throws ProblemError RESHARE_PENDING, RESHARES_TOO_MANY, NEWCOMER_OUTDATED; as
+   * @throws ProblemError RESHARE_PENDING, RESHARES_TOO_MANY, GUARDIAN_OUTDATED; as
    *   `SuccessorService.propose`; and if this node has not caught up.
    */
   propose(operator: OperatorCaller, request: z.output<typeof reshareRequest>): Promise<string> {
@@ -74,7 +76,6 @@ export class ProposalService {
       keys,
     });
     await this.#requireNoConflict({ ...statement, successor });
-    await this.successors.requireFitNewcomers(successor);
     await this.successors.requireKeys(successor, guardians);
     await this.statements.publish(statement, undefined, async (tx) => {
       // Again under the write lock: another process of this guardian may have signed in the meantime.
@@ -91,19 +92,19 @@ export class ProposalService {
    * Agrees to a proposal. Idempotent.
    *
    * @throws ProblemError CARD_NOT_INCLUDED, PROPOSAL_INVALID, RESHARE_NOT_FOUND, RESHARE_OVER, RESHARE_PENDING,
-   *   RESHARES_TOO_MANY, NEWCOMER_OUTDATED; and if this node has not caught up.
+   *   RESHARES_TOO_MANY, GUARDIAN_OUTDATED; and if this node has not caught up.
    */
   async agree(operator: OperatorCaller, reshareId: string): Promise<void> {
     await this.readiness.ensureInformed();
     await this.#queue.run(async () => {
       const record = await this.reshares.getOpen(reshareId);
       const epochs = await this.reshares.epochs();
-      requireAllowed(
-        successorDecision(record.proposal.successor, await this.federation.current(), epochs),
-        proposalProblem,
-      );
+      const membership = await this.federation.current();
+      requireAllowed(successorDecision(record.proposal.successor, membership, epochs), proposalProblem);
       await this.#requireNoConflict(record.proposal);
-      await this.successors.requireFitNewcomers(record.proposal.successor);
+      requireCardsAtFloor(
+        record.proposal.successor.guardians.filter(({ index }) => !hasGuardian(membership.current, index)),
+      );
       await this.successors.requireKeys(record.proposal.successor);
       await this.db.write(async (tx) => {
         if (this.db.provider === 'postgresql') await this.#requireNoConflict(record.proposal);

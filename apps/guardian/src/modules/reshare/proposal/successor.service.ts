@@ -1,4 +1,3 @@
-import { setImmediate } from 'node:timers/promises';
 import { Inject, Injectable } from '@nestjs/common';
 import { encodeBase64url, type Rng } from '@wardkeep/crypto/internal';
 import { reshareRequest } from '@wardkeep/operator';
@@ -7,10 +6,7 @@ import {
   CEREMONY_API,
   checkResponse,
   cosignConfig,
-  findKemDigest,
-  hasGuardian,
   indexNewcomers,
-  isCommitWithoutSpare,
   Membership,
   namesWithoutSuite2,
   parseCardBundle,
@@ -19,7 +15,6 @@ import {
   proposeSuccessor,
   successorSize,
   suiteOf,
-  supportsFeature,
   verifyCard,
   verifyUrlAnnouncement,
   withSignatureRequest,
@@ -29,6 +24,7 @@ import { Clock } from '../../../platform/clock/clock.js';
 import { RNG } from '../../../platform/clock/rng.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
 import { defineProblems, fromInput } from '../../../platform/problem/index.js';
+import { SOFTWARE_VERSION } from '../../membership/software-version.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { OwnCardService } from '../../membership/own-card.service.js';
 import { KemKeyService } from '../../peers/kem-key.service.js';
@@ -36,9 +32,7 @@ import { NodeClient } from '../../peers/node.client.js';
 import { PeerStatusService } from '../../peers/peer-status.service.js';
 import { PeerClient } from '../../peers/peer.client.js';
 import { findAdvice, isPeerFailure, PeerUnverifiedError } from '../../peers/transport.js';
-import { Database } from '../../../platform/database/index.js';
-import { findBody, isIntact } from '../../backups/storage/stored-backup.js';
-import { StatementRepository } from '../../statements/statement.repository.js';
+import { floorProblem, requireCardsAtFloor } from '../../peers/version-floor.service.js';
 
 /** Explanations for the error codes of a node that cannot join. */
 const UNFIT = {
@@ -47,13 +41,7 @@ const UNFIT = {
 } as const;
 
 const successorProblem = defineProblems<
-  | keyof typeof UNFIT
-  | 'CARD_NOT_INCLUDED'
-  | 'GUARDIAN_ABSENT'
-  | 'GUARDIAN_OUTDATED'
-  | 'GUARDIAN_UNKNOWN'
-  | 'NEWCOMER_OUTDATED'
-  | 'QUORUM_ABSENT'
+  keyof typeof UNFIT | 'CARD_NOT_INCLUDED' | 'GUARDIAN_ABSENT' | 'GUARDIAN_UNKNOWN' | 'QUORUM_ABSENT'
 >({
   ALREADY_SEALED: 409,
   CARD_NOT_INCLUDED: 422,
@@ -61,18 +49,13 @@ const successorProblem = defineProblems<
   EPOCH_REFUSED: 409,
   /** A guardian of the next epoch is unreachable. */
   GUARDIAN_ABSENT: 409,
-  /** The next epoch must have suite 2, and one of its guardians does not offer it. */
-  GUARDIAN_OUTDATED: 409,
   /** The federation has no guardian with this index. */
   GUARDIAN_UNKNOWN: 404,
-  /** A joining guardian's release would reject backups that were made without a spare. It must upgrade to 0.13 or later. */
-  NEWCOMER_OUTDATED: 409,
   /** Too few guardians are available to agree to a reshare. */
   QUORUM_ABSENT: 409,
 });
 
 const TIMEOUT_MS = 10_000;
-const COMMITS_PER_PAGE = 200;
 
 /** Builds the next epoch's config. Every guardian that stays or joins must be online to generate new keys. */
 @Injectable()
@@ -87,8 +70,6 @@ export class SuccessorService {
     private readonly peerStatus: PeerStatusService,
     @Inject(RNG) private readonly rng: Rng,
     private readonly kemKeys: KemKeyService,
-    private readonly db: Database,
-    private readonly statements: StatementRepository,
   ) {}
 
   /**
@@ -121,6 +102,7 @@ export class SuccessorService {
     const cards = await fromInput(() => request.joining.map(parseCardBundle));
     const newcomers = await Promise.all(cards.map((bundle) => this.#cardOfNewcomer(bundle, epoch)));
     const guardians = [...members, ...(await fromInput(() => indexNewcomers(newcomers, membership)))];
+    requireCardsAtFloor(guardians);
     if (request.requireSuite2 === true || suiteOf(current) === 'wardkeep-2') requireSuite2(guardians);
     const key = this.keystore.signingKey(current.epoch);
     const generation = this.keystore.generationOf(current.epoch);
@@ -161,37 +143,11 @@ export class SuccessorService {
     await this.kemKeys.get(successor, announced);
   }
 
-  /** @throws ProblemError NEWCOMER_OUTDATED if a newcomer could not verify a stored commit, which would stall the reshare. */
-  async requireFitNewcomers({ guardians }: ProposedSuccessor): Promise<void> {
-    const membership = await this.federation.current();
-    const outdated = guardians
-      .filter(({ index }) => !hasGuardian(membership.current, index))
-      .filter(({ card }) => !supportsFeature(card.body.softwareVersion, 'noSpare'));
-    if (outdated.length === 0 || !(await this.#hasCommitWithoutSpare(membership))) return;
-    const names = outdated.map(({ name }) => name).join(', ');
-    throw successorProblem(
-      'NEWCOMER_OUTDATED',
-      `${names} must upgrade to Wardkeep 0.13 or later to hold these backups`,
-    );
-  }
-
-  /** Replaced versions count too, because their commits stay in the backup's record. */
-  async #hasCommitWithoutSpare(membership: Membership): Promise<boolean> {
-    for (let after: number | undefined = 0; after !== undefined;) {
-      const page = await this.statements.listAfter(this.db, ['commit'], after, COMMITS_PER_PAGE);
-      const bodies = page.filter(isIntact).map(({ text }) => findBody(text));
-      if (bodies.some((body) => body?.type === 'commit' && isCommitWithoutSpare(body, membership))) return true;
-      after = page.at(-1)?.seq;
-      await setImmediate();
-    }
-    return false;
-  }
-
   async cardOfMember(index: number, epoch: number): Promise<CardBundle> {
     if (index === this.federation.self(await this.federation.current()).index) return this.own.prepareNextEpoch(epoch);
     const todo = 'must generate new keys to stay: wait for it, or remove it';
     return fetchCard(
-      (mustSign) => this.peers.call(index, 'nextEpochKeys', { epoch }, { timeoutMs: TIMEOUT_MS, mustSign }),
+      () => this.peers.call(index, 'nextEpochKeys', { epoch }, { timeoutMs: TIMEOUT_MS }),
       `guardian ${String(index)} is not responding and ${todo}`,
       { index },
     );
@@ -201,49 +157,50 @@ export class SuccessorService {
   #cardOfNewcomer({ card, announcement }: CardBundle, epoch: number): Promise<CardBundle> {
     const { path } = CEREMONY_API.newcomerKeys;
     const { name, signer } = card.body;
-    return fetchCard(async (mustSign) => {
-      const signs = mustSign || findKemDigest(card) !== null;
-      const body = signs ? withSignatureRequest({ epoch }, signer.key, this.rng) : { epoch };
+    return fetchCard(async () => {
+      const body = withSignatureRequest({ epoch }, signer.key, this.rng);
       try {
         return await this.nodes.request(announcement.body.urls, CEREMONY_API.newcomerKeys, body, {
           timeoutMs: TIMEOUT_MS,
-          isAuthentic: (received) => !signs || checkResponse({ path, body }, received, [signer.key]) === 'valid',
+          isAuthentic: (received) => checkResponse({ path, body }, received, [signer.key]) === 'valid',
         });
       } catch (cause) {
         const code = findAdvice(cause) ?? '';
+        if (isUnfit(code)) throw successorProblem(code, `${name} ${UNFIT[code]}`);
+        // Without a new card, the one that was handed over is all that tells the release.
+        requireCardsAtFloor([{ card }]);
         if (cause instanceof PeerUnverifiedError && code === '')
           throw successorProblem(
             'GUARDIAN_ABSENT',
             `the node at the address of ${name} does not match the card: ask for its current card`,
           );
-        throw isUnfit(code) ? successorProblem(code, `${name} ${UNFIT[code]}`) : cause;
+        throw cause;
       }
     }, `${name} is not responding as a node that can join: start it and check its address`);
   }
 }
 
-/** Judges the new cards, because a reported version can be stale and a node can be set to offer suite 1. */
+/** A guardian at the floor can be set to offer only suite 1. */
 function requireSuite2(guardians: readonly CardBundle[]): void {
   const names = namesWithoutSuite2(guardians);
-  if (names.length > 0) throw successorProblem('GUARDIAN_OUTDATED', `suite 2 is not offered by ${names.join(', ')}`);
+  if (names.length > 0)
+    throw floorProblem(
+      'GUARDIAN_OUTDATED',
+      `${names.join(', ')} must upgrade to Wardkeep ${SOFTWARE_VERSION} or later to offer suite 2`,
+    );
 }
 
 const isUnfit = (code: string): code is keyof typeof UNFIT => Object.hasOwn(UNFIT, code);
 
-/** A node that offers suite 2 can sign, so such a card is taken only from a signed response, also before the switch. */
 async function fetchCard(
-  request: (mustSign: boolean) => Promise<PeerResult<'nextEpochKeys'>>,
+  request: () => Promise<PeerResult<'nextEpochKeys'>>,
   detail: string,
   extras = {},
 ): Promise<CardBundle> {
-  const ask = async (mustSign: boolean): Promise<CardBundle> => {
-    const { card: text, announcement } = await request(mustSign);
+  try {
+    const { card: text, announcement } = await request();
     const card = verifyCard(text);
     return { card, announcement: verifyUrlAnnouncement(announcement, card.body.signer.key) };
-  };
-  try {
-    const offered = await ask(false);
-    return findKemDigest(offered.card) === null ? offered : await ask(true);
   } catch (cause) {
     if (!isPeerFailure(cause)) throw cause;
     throw successorProblem('GUARDIAN_ABSENT', detail, extras);

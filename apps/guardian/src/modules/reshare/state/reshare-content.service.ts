@@ -14,7 +14,6 @@ import {
   type PeerRoute,
   type ReshareRecord,
   sealedAnswerBody,
-  suiteOf,
 } from '@wardkeep/protocol/internal';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
@@ -89,7 +88,7 @@ export class ReshareContentService {
 
   async findAnswer({ id }: ReshareRecord, digest: string): Promise<string | null> {
     const stored = await this.contents.find(answerName(digest), id);
-    // An earlier release stored it in plaintext, if this node was upgraded during the reshare.
+    // An open reshare can hold answers in plaintext, under their digest.
     if (stored === null) return this.contents.find(digest, id);
     const [epoch, sealed = ''] = stored.split('.');
     if (!this.keystore.opensEpoch(Number(epoch))) return null;
@@ -97,7 +96,7 @@ export class ReshareContentService {
   }
 
   async *#requestAnswers(
-    { id: reshareId, membership, proposal }: ReshareRecord,
+    { id: reshareId, proposal }: ReshareRecord,
     digest: string,
     from: readonly number[],
   ): AsyncGenerator<string | null> {
@@ -107,9 +106,6 @@ export class ReshareContentService {
       const data = await this.#post(index, 'sealedAnswer', request);
       if (data !== undefined) yield await openAnswer(proposal.successor, request, keyPair, data.sealed);
     }
-    // A dealer on an earlier release cannot seal. Without this, one false complaint would exclude its dealing.
-    if (suiteOf(membership.current) === 'wardkeep-1')
-      for (const index of from) yield await this.#request(index, digest);
   }
 
   async #request(index: number, name: string): Promise<string | null> {

@@ -8,7 +8,6 @@ import { describeOnBothEngines } from '../../../../testing/databases.js';
 import { DAY, HEIR, INHERITANCE_POLICY } from '../../../../testing/heirs.fixture.js';
 import type { MailServer } from '../../../../testing/mail-server.js';
 import { idOf, type OwnerNode, startOwnerNode } from '../../../claims/status/owner-node.fixture.js';
-import { FeatureService } from '../../../peers/feature.service.js';
 import { headerOf } from '../../mailing-node.fixture.js';
 
 const READY = 'Open Wardkeep to get your will back';
@@ -27,7 +26,6 @@ describeOnBothEngines('mail to an owner who recovers her wills', (databases) => 
     ({ node, ada, mail, first } = await startOwnerNode(await databases.open()));
     server = await mail.start();
     sentByPeers = [];
-    jest.spyOn(node.get(FeatureService), 'listLacking').mockResolvedValue([]);
     jest
       .spyOn(node, 'buildClaim')
       .mockImplementation((identity = IDENTITY) =>
