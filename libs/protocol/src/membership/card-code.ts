@@ -27,7 +27,7 @@ const ANNOUNCEMENT_FIELDS = ['epoch', 'issuedAt', 'urls', 'contact'] as const;
 /** Whether text starts as a card's code does. */
 export const isCardCode = (text: string): boolean => text.trimStart().toLowerCase().startsWith(`${PREFIX}1`);
 
-/** Encodes a card for people to pass on. Releases before 0.11 read only the output of `encodeCardBundle`. */
+/** Encodes a card for people to pass on. */
 export function encodeCardCode(bundle: {
   readonly card: ParsedStatement<'guardian-card'>;
   readonly announcement: ParsedStatement<'url-announcement'>;

@@ -52,7 +52,7 @@ export function getKemKeys(card: GuardianCard, known: ReadonlyMap<string, KemKey
 
 /**
  * Gives the current guardians their X-Wing keys, so that backups, plans and claims made with the result use suite 2.
- * Without it they use suite 1, as released programs expect. A suite 1 membership is returned unchanged.
+ * Without it they use suite 1. A suite 1 membership is returned unchanged.
  *
  * @param keys - untrusted, from any node
  * @throws ProtocolError CARD_INVALID if a guardian's keys are missing or invalid

@@ -4,7 +4,7 @@ import type { GuardianCard } from './card.js';
 
 export type Suite = ManifestHeader['suite'];
 
-/** Released programs reject a new field in a card, so the digest follows its software version. */
+/** A card is signed and admits no new field, so the digest follows its software version. */
 const KEM_DIGEST = /\+([\w-]{32})$/;
 
 /** The digest of the card's X-Wing keys; null if it offers only suite 1. */

@@ -5,7 +5,7 @@ import type { ReshareFacts } from './state-machine.js';
 /** How long an absent new guardian delays the question whether to erase the old epoch. */
 const ABSENT_MS = 7 * 86_400_000;
 
-/** The losses that an operator has accepted. Earlier releases stored only the number of backups. */
+/** The losses that an operator has accepted. A stored consent can have only the number of backups. */
 export interface OperatorConsent {
   readonly missing: readonly number[];
   readonly leftBehind: number;

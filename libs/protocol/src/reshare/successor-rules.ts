@@ -80,7 +80,7 @@ export function successorDecision(
 ): Verdict<'PROPOSAL_INVALID'> {
   const invalid = (detail: string) => rejection('PROPOSAL_INVALID', `${detail}: abort it and propose another`);
   if (successor.epoch > highest) return invalid('this reshare skips too many epochs');
-  // The reverse only adds minimum waits, and earlier releases propose it after any change of terms.
+  // The reverse only adds minimum waits.
   if (successor.policies.trial === true && membership.current.policies.trial !== true)
     return invalid('this reshare would make the federation a trial, without minimum waiting periods');
   if (termsOf(successor) !== termsOf(membership))
@@ -89,7 +89,7 @@ export function successorDecision(
   const joining = successor.guardians.filter(({ index }) => !hasGuardian(membership.current, index));
   if (joining.some(({ index }) => used.has(index)))
     return invalid("this reshare gives a former guardian's index to a new one");
-  // Earlier releases count on from the highest index.
+  // New indexes count on from the highest, so skipping would use them up.
   if (joining.some(({ index }) => index > Math.max(...used) + joining.length))
     return invalid('this reshare skips guardian indexes');
   return ALLOWED;

@@ -51,7 +51,7 @@ export class SetupService implements OnModuleInit {
     if (!(await this.isFresh())) return;
     // A node with a full disk must still start.
     await dateSetupCode(this.database, this.clock.now()).catch((error: unknown) => {
-      this.log.warn({ err: error }, 'cannot keep the setup code of an earlier release: create a new one');
+      this.log.warn({ err: error }, 'cannot keep the stored setup code: create a new one');
     });
   }
 

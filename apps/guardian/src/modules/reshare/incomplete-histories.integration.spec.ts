@@ -14,6 +14,7 @@ import { FederationService } from '../membership/federation.service.js';
 import { keyOf } from '../../testing/claimants.fixture.js';
 import { StatementRepository } from '../statements/statement.repository.js';
 import { parseParcels } from '../replication/shared-statement.service.js';
+import { RecordTransferService } from '../records/record-transfer.service.js';
 import { RecordWorker } from '../records/record.worker.js';
 import { DAY, Lifetime } from './lifetime.fixture.js';
 import { Owner, willFor } from './owners.fixture.js';
@@ -49,7 +50,7 @@ function withholdRecords(node: FederationNode): () => void {
   };
 }
 
-describe('when guardians join a federation whose nodes withhold their records', () => {
+describe('when guardians have joined without the records of some backups', () => {
   const life = new Lifetime();
   const renewedWill = new Owner(life, 'Ada');
   const addedHeirs = new Owner(life, 'Berta');
@@ -67,7 +68,13 @@ describe('when guardians join a federation whose nodes withhold their records', 
     await life.pass(90);
     await deletedWill.delete();
     await life.pass(40);
-    [relent] = life.guardians.map(withholdRecords) as [() => void];
+    const [report] = life.guardians.map(withholdRecords);
+    // A reshare waits for q reports, but stored databases can hold the result of one that did not.
+    const skipped = jest.spyOn(RecordTransferService.prototype, 'catchUp').mockResolvedValue(true);
+    relent = () => {
+      skipped.mockRestore();
+      report!();
+    };
     await life.replace();
   });
   afterAll(() => life.stop());
@@ -186,7 +193,7 @@ describe('when guardians supply wrong or incomplete data to newcomers', () => {
     await life.replace(life.guardians, {
       async during([node]) {
         await eventually(async () => (await newestReshareOn(node!))?.transfer?.missing === 1);
-        expect((await newestReshareOn(node!))?.transfer?.sources.map(({ cause }) => cause)).toEqual(all('outdated'));
+        expect((await newestReshareOn(node!))?.transfer?.sources.map(({ cause }) => cause)).toEqual(all('refused'));
         relent!();
       },
     });

@@ -58,8 +58,8 @@ export function memoizeAccepted<T extends GuardianStatementType, V extends objec
 
 /**
  * The earliest time at which a quorum can have accepted a stored statement, in milliseconds since 1970. It equals `received_at` if
- * a client submitted the statement to this node. Earlier releases stored no bound, so what they got from a peer may be as old as
- * its signed time.
+ * a client submitted the statement to this node. A peer's statement that is stored without a bound may be as old as its
+ * signed time.
  */
 export function notBeforeOf(row: Pick<StatementRow, 'not_before' | 'received_at' | 'origin' | 'text'>): number {
   if (row.not_before !== null) return row.not_before;

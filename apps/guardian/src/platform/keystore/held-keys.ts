@@ -16,7 +16,7 @@ export type EpochKeys = {
   /** Opens the parcels of the reshare that leads to this epoch. */
   reshare?: SealingKeyPair;
   storage?: SecretBytes;
-  /** The X-Wing counterparts of `sealing` and `reshare`. Earlier releases made none. */
+  /** The X-Wing counterparts of `sealing` and `reshare`. Stored keys of a suite 1 epoch can lack them. */
   kem?: SealingKeyPair;
   'reshare-kem'?: SealingKeyPair;
 };

@@ -166,7 +166,7 @@ export class Keystore {
     return this.#get(epoch, kind);
   }
 
-  /** @returns The X-Wing counterpart of {@link sealingKeyPair}, unless an earlier release made the epoch's keys. */
+  /** @returns The X-Wing counterpart of {@link sealingKeyPair}, which the stored keys of a suite 1 epoch can lack. */
   findKemKeyPair(epoch: number, kind: 'sealing' | 'reshare' = 'sealing'): SealingKeyPair | undefined {
     return this.#keys.epochs.get(epoch)?.[kind === 'sealing' ? 'kem' : 'reshare-kem'];
   }

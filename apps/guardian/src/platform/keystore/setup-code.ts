@@ -42,7 +42,7 @@ export const setupCodeSetting = (scope: Scope): 'setup-code' | `setup-code/${str
 const store = (tx: Tx, code: StoredSetupCode): Promise<void> =>
   SettingsRepository.saveIn(tx, setupCodeSetting(code.scope), JSON.stringify(code));
 
-/** Releases before 0.7 stored only the hash. */
+/** A stored setup code can be only its hash. */
 const isBareHash = (text: string): boolean => !text.startsWith('{');
 
 /** Makes a code valid from `now`, in place of the previous one. */

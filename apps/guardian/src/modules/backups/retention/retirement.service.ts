@@ -110,7 +110,7 @@ export class RetirementService {
   }
 
   /**
-   * Corrects dates of erasure that are too early, such as the seven days that releases before 0.12 stored. Such a version
+   * Corrects dates of erasure that are too early, such as stored ones that allow only seven days. Such a version
    * would stay due, and cause a transfer of records every minute.
    *
    * @returns Whether any of these versions is no longer due.

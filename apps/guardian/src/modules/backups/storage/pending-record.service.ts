@@ -89,7 +89,7 @@ export class PendingRecordService {
     return (await this.settings.count(PREFIXES.backup, LOCKED)) + (await this.settings.count(PREFIXES.claim, LOCKED));
   }
 
-  /** Adds every backup that this node copied as a format 1 node, once. */
+  /** Adds every copied backup, once. Databases without the setting can hold copies that came without their records. */
   async addEarlierCopies(): Promise<void> {
     if ((await this.settings.find('earlier-copies-listed')) !== null) return;
     for (let after: string | undefined = ''; after !== undefined;) {

@@ -111,7 +111,7 @@ export class QuotaService {
 
   /**
    * Reserves quota for an owner's statement. It is never refunded, because the statement stays in the log. A key
-   * that a claim installed under an earlier release has no quota until it stores a payload.
+   * that a claim installed can be stored without a quota, and gets one with its first payload.
    *
    * @throws ProblemError QUOTA_EXCEEDED
    */

@@ -28,7 +28,7 @@ type HoldDown = z.infer<typeof holdDown>;
 
 export const conditionState = holdDown.extend({
   finding: conditionFinding,
-  /** For `peer-down`: the outage of each guardian, by index. Releases before 0.7.0 stored none. */
+  /** For `peer-down`: the outage of each guardian, by index. Stored states can lack it. */
   outages: z.record(z.string(), holdDown).optional(),
   /** When each process last saw the cause. One process can be sealed or cut off while another is not. */
   seenBy: z.record(z.string(), z.int()),

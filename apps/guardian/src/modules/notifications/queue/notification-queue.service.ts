@@ -20,7 +20,7 @@ import { ClaimantQueueService } from './claimant-queue.service.js';
 import { NotificationRepository, type Notification } from './notification.repository.js';
 import { NOTIFICATION_LIFETIME_MS } from './payloads.js';
 
-/** The claim's latest override of one of an item's keys, while its delay runs. Overrides of earlier releases name no claim. */
+/** The claim's latest override of one of an item's keys, while its delay runs. Undated overrides name no claim. */
 export const findPendingOverride = ({ overrides }: ItemSnapshot, { claim }: ClaimSnapshot, now: number) =>
   overrides
     .filter(({ claimId, effectiveAt }) => (claimId ?? claim.claim_id) === claim.claim_id && effectiveAt > now)

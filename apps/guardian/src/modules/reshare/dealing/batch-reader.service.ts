@@ -87,7 +87,7 @@ export class BatchReaderService {
         try {
           const manifest = verifyManifest(row.manifest, { federationId });
           const epochPart = verifyEpochPart(text, manifest, membership);
-          // Earlier releases could commit a version with another part of its owner's, against which honest dealings fail.
+          // A stored version can be committed with another part of its owner's, against which honest dealings fail.
           const commit = epochPart.statement === null ? undefined : commits.get(manifest.id);
           if (commit !== undefined && committedPartId(parseEnvelopeOf(commit, 'commit').body) !== epochPart.id)
             throw new ProtocolError('WRONG_SUBJECT', 'epoch part is not the one that the commit names');
