@@ -1,5 +1,5 @@
 import type { ClientContext } from '@wardkeep/client/internal';
-import { PUBLIC_API, statementIdField } from '@wardkeep/protocol/internal';
+import { federationIdField, PUBLIC_API, statementIdField } from '@wardkeep/protocol/internal';
 import type { RunningFederation } from '../../harness/index.js';
 import { caseOn } from './people.js';
 
@@ -12,7 +12,7 @@ export async function storeUndatedOverride(
 ): Promise<void> {
   const { backups, wills = [] } = await caseOn(federation, 1, claimId);
   const { ownerKey, backupIds } = [...backups, ...wills].find((each) => each.backupId === backupId).toOverride;
-  const config = { federationId: federation.proposal.federationId, epoch: 1 };
+  const config = { federationId: federationIdField.parse(federation.proposal.federationId), epoch: 1 };
   const statements: string[] = [];
   for (const index of [1, 2]) {
     const guardian = await federation.corrupt(index);

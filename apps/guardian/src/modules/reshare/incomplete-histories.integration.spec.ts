@@ -189,12 +189,12 @@ describe('when guardians supply wrong or incomplete data to newcomers', () => {
   });
 
   it('waits for a missing policy when no guardian stays, because nobody could supply it afterwards', async () => {
-    const [relent] = life.guardians.map(withholdRecords).toReversed();
+    const relents = life.guardians.map(withholdRecords);
     await life.replace(life.guardians, {
       async during([node]) {
         await eventually(async () => (await newestReshareOn(node!))?.transfer?.missing === 1);
         expect((await newestReshareOn(node!))?.transfer?.sources.map(({ cause }) => cause)).toEqual(all('refused'));
-        relent!();
+        for (const relent of relents) relent();
       },
     });
     expect(await will.plans()).toEqual(all('plan 2'));
