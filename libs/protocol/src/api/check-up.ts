@@ -17,21 +17,22 @@ export const MAX_MISSING_BACKUPS = 16;
 export const MAX_KEY_NAMES = 64;
 
 /** POST /v1/owner/check-up */
-export const checkUpBody = z.strictObject({
+export const checkUpBody = z.object({
   request: envelopeTextField,
-  /** Asks for suite 2 versions too, which released clients cannot parse. */
+  /** Has no effect on this release. A 0.19.2 node omits suite 2 versions without it, so it goes when the floor rises. */
   withSuite2: z.literal(true).optional(),
-  /** Backups that an earlier response omitted, for `takeOvers`. Nodes before 0.12 reject it. */
+  /** Backups that an earlier response omitted, for `takeOvers`. */
   missing: z.array(base64urlOf(16)).max(MAX_MISSING_BACKUPS).optional(),
   policiesOf: policiesRequest.optional(),
-  /** Asks for `names`. Older nodes reject it. */
+  /** Asks for `names`. */
   withNames: z.literal(true).optional(),
 });
+export type CheckUpBody = z.infer<typeof checkUpBody>;
 export const checkUpResponse = z.object({
   health: envelopeTextField,
   /** Manifests, epoch parts and standing policies of the owner's backups. */
   statements: z.array(envelopeTextField).max(256),
-  /** This node's receipts for first versions, which may have reached it after their commit. Nodes before 0.13 omit it. */
+  /** This node's receipts for first versions, which may have reached it after their commit. Absent if there are none. */
   receipts: z.array(envelopeTextField).max(64).optional(),
   /** Claims on the owner's backups. */
   claims: z
@@ -61,7 +62,7 @@ export const checkUpResponse = z.object({
     .array(z.object({ claimId: statementIdField, backupId: base64urlOf(16) }))
     .max(256)
     .optional(),
-  /** Death notices that match the owner's backups. Older nodes omit it. */
+  /** Death notices that match the owner's backups. */
   deaths: z
     .array(
       z.object({
@@ -73,23 +74,19 @@ export const checkUpResponse = z.object({
         isAnswered: z.boolean(),
       }),
     )
-    .max(64)
-    .default([]),
+    .max(64),
   /** Backups that a released claim has transferred from this owner key to another. */
-  takeOvers: z
-    .array(z.object({ backupId: base64urlOf(16), at: timestampField, approvals: z.int().min(0) }))
-    .max(64)
-    .default([]),
+  takeOvers: z.array(z.object({ backupId: base64urlOf(16), at: timestampField, approvals: z.int().min(0) })).max(64),
   /** Present if the request asked for a code. */
   mailCode: z.enum(MAIL_CODE_RESULTS).optional(),
-  /** Backups for which this node has the owner's address and a mail server. Older nodes leave it out. */
-  warnsByMail: z.array(base64urlOf(16)).max(64).optional(),
-  /** Deleted versions, each with the time from which a new claim cannot open it. Older nodes leave it out. */
+  /** Backups for which this node has the owner's address and a mail server. */
+  warnsByMail: z.array(base64urlOf(16)).max(64),
+  /** Deleted versions, each with the time from which a new claim cannot open it. Absent if there are none. */
   deleted: z
     .array(z.object({ manifestId: statementIdField, from: timestampField }))
     .max(64)
     .optional(),
-  /** Backups on which this key is overridden, each with the time from which that takes effect. Older nodes leave it out. */
+  /** Backups on which this key is overridden, each with the time from which that takes effect. Absent if there are none. */
   overridden: z
     .array(z.object({ backupId: base64urlOf(16), from: timestampField }))
     .max(64)

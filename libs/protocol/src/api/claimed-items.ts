@@ -5,7 +5,7 @@ import { base64urlOf, base64urlUpTo, envelopeTextField, timestampField } from '.
 
 /**
  * Present if an item is stopped only by a key that is reported stolen, or by a change after the certified death. Its status stays
- * `vetoed`. `endsAt` is when this claim's own override takes effect, or null if guardians have signed none. Older nodes leave it out.
+ * `vetoed`. `endsAt` is when this claim's own override takes effect, or null if guardians have signed none.
  */
 export const disputeField = z.object({ endsAt: timestampField.nullable() }).optional();
 
@@ -20,7 +20,7 @@ export const claimedBackup = z.object({
   approvalsNeeded: z.int().min(1),
   releasableAt: timestampField.nullable(),
   committedAt: timestampField,
-  /** For a recovery: when the owner key deleted it. A take-over cancels the deletion. Older nodes leave it out. */
+  /** For a recovery: when the owner key deleted it. A take-over cancels the deletion. */
   deletedAt: timestampField.optional(),
   /** For a recovery: when the owner key deleted it, if an override has voided that. The deletion may still be the owner's own. */
   voidDeletedAt: timestampField.optional(),

@@ -20,7 +20,7 @@ export const sentMailResponse = z.object({
 export type SentMailResponse = z.infer<typeof sentMailResponse>;
 
 /** POST /v1/yearly-mail/off. The token is from the link in the mail. */
-export const yearlyOffBody = z.strictObject({ token: z.string().max(128) });
+export const yearlyOffBody = z.object({ token: z.string().max(128) });
 /** GET and POST /v1/yearly-mail/unsubscribe, with the same token. Only the POST checks it. */
 export const unsubscribeQuery = z.object({ token: z.string().regex(/^[\w.-]{1,128}$/) });
 /** POST /peer/v1/yearly-mail/off. The address is the owner's in this policy's plan. */

@@ -1,4 +1,7 @@
-/** Request and response schemas of the public API, which clients use. */
+/**
+ * Request and response schemas of the public API, which clients use. These unsigned wrappers drop members that they do not know,
+ * because clients and nodes upgrade at different times. The signed statements in them are strict.
+ */
 import * as z from 'zod';
 import { kemOffer } from '../claims/session-kem.js';
 import { CLAIM_STATUSES } from '../decision/status/claim-state.js';
@@ -12,8 +15,8 @@ import {
   envelopeTextField,
   epochField,
   indexField,
+  inIndexOrder,
   nonceField,
-  perGuardian,
   pointField,
   statementIdField,
   timestampField,
@@ -24,6 +27,7 @@ export * from './check-up.js';
 
 /** A message sealed by HPKE, base64url. X-Wing adds 1,088 bytes more than X25519. */
 export const sealedField = base64urlUpTo(4096 + 1088);
+const sealedParcels = inIndexOrder(z.object({ index: indexField, sealed: sealedField }));
 
 /** GET /v1/federation */
 export const federationResponse = z.object({
@@ -31,30 +35,30 @@ export const federationResponse = z.object({
   membership: membershipRecord,
   /** Newest URL announcement of each guardian that this node knows, joining and leaving ones included. */
   announcements: z.array(envelopeTextField).max(150),
-  /** Guardians' winding-down declarations. Older nodes omit it. */
+  /** Guardians' winding-down declarations. Absent if there are none. */
   windingDown: z.array(envelopeTextField).max(50).optional(),
-  /** The features that every guardian had when it last reported to this node. Nodes before 0.13 omit it. */
+  /** A constant list, without which installed clients refuse names in their own script and backups without a spare. */
   features: z.array(z.string().max(64)).max(256).optional(),
   node: z.object({ index: indexField, softwareVersion: z.string(), time: timestampField }),
 });
 export type FederationResponse = z.infer<typeof federationResponse>;
 
 /** POST /v1/federation/currency: requests a freshness proof (a `currency` statement) over a nonce. */
-export const freshnessProofRequest = z.strictObject({ nonce: nonceField });
+export const freshnessProofRequest = z.object({ nonce: nonceField });
 export const freshnessProofResponse = z.object({ currency: envelopeTextField });
 
 /** A ciphertext, sent as raw bytes after the JSON; see `encodeBody`. */
 const rawBytes = z.instanceof(Uint8Array<ArrayBufferLike>);
 
 /** POST /v1/enrolments/stage: idempotently stages a version with one guardian. The payload C follows in the frame. */
-export const stageHead = z.strictObject({
+export const stageHead = z.object({
   /** Proof of the enrolment token; needed for an owner key's first backup unless enrolment is open. */
   invite: inviteUse.optional(),
   manifest: envelopeTextField,
   epochPart: envelopeTextField,
   policy: envelopeTextField,
   /** The plan's content key, sealed to each guardian; empty without a plan. */
-  policyParcels: perGuardian({ sealed: sealedField }),
+  policyParcels: sealedParcels,
   /** The parcel sealed to this guardian. */
   parcel: sealedField,
   /** Others' receipts for this version. Required if this guardian knows neither the backup nor its owner key. */
@@ -65,10 +69,10 @@ export type StageRequest = StageHead & { readonly payload: Uint8Array };
 export const stageResponse = z.object({ receipt: envelopeTextField });
 
 /** POST /v1/enrolments/commit: commits a staged version. Idempotent, and anyone may submit it. */
-export const commitRequest = z.strictObject({
+export const commitRequest = z.object({
   commit: envelopeTextField,
   /** Parcels of guardians that gave no receipt; this node delivers them. */
-  absentParcels: perGuardian({ parcel: sealedField }),
+  absentParcels: inIndexOrder(z.object({ index: indexField, parcel: sealedField })),
 });
 export type CommitRequest = z.infer<typeof commitRequest>;
 export const commitResponse = z.object({ status: z.literal('committed') });
@@ -81,13 +85,13 @@ export type PushKeyResponse = z.infer<typeof pushKeyResponse>;
  * POST /v1/statements: submits signed statements, such as votes, vetoes, policies, check-ins, deletions, owner keys,
  * tickets and commits. Anyone may submit them; each is verified, and a known one is accepted again.
  */
-export const submitStatementsRequest = z.strictObject({
+export const submitStatementsRequest = z.object({
   statements: z
     .array(
       z.union([
         envelopeTextField,
         /** A statement with attached parcels: a policy with a plan, or a join. */
-        z.strictObject({ text: envelopeTextField, parcels: perGuardian({ sealed: sealedField }) }),
+        z.object({ text: envelopeTextField, parcels: sealedParcels }),
       ]),
     )
     .min(1)
@@ -109,10 +113,10 @@ export const submitStatementsResponse = z.object({
 });
 
 /** POST /v1/claims */
-export const openClaimRequest = z.strictObject({
+export const openClaimRequest = z.object({
   claim: envelopeTextField,
   /** The identity, nonce and contact sealed to each guardian; digests are in the claim. */
-  parcels: perGuardian({ sealed: sealedField }),
+  parcels: sealedParcels,
   /** A one-time code from a guardian that bypasses the admission queue. */
   admissionCode: z.string().max(64).optional(),
 });
@@ -120,15 +124,15 @@ export type OpenClaimRequest = z.infer<typeof openClaimRequest>;
 export const openClaimResponse = z.object({ claimId: statementIdField, status: z.literal('open') });
 
 /** POST /v1/claims/evidence-list: lists an open claim's documents, with their keys sealed to each guardian. */
-export const nameEvidenceRequest = z.strictObject({
+export const nameEvidenceRequest = z.object({
   evidence: envelopeTextField,
-  parcels: perGuardian({ sealed: sealedField }),
+  parcels: sealedParcels,
 });
 export type NameEvidenceRequest = z.infer<typeof nameEvidenceRequest>;
 export const nameEvidenceResponse = z.object({ named: z.literal(true) });
 
 /** POST /v1/claims/evidence: uploads one evidence file of an open claim. The ciphertext follows in the frame. */
-export const evidenceHead = z.strictObject({ claimId: statementIdField, digest: digestField });
+export const evidenceHead = z.object({ claimId: statementIdField, digest: digestField });
 export type EvidenceRequest = z.infer<typeof evidenceHead> & { readonly payload: Uint8Array };
 export const evidenceResponse = z.object({ stored: z.literal(true) });
 
@@ -156,25 +160,22 @@ const heirsBackup = z.object({
 export type HeirsBackup = z.infer<typeof heirsBackup>;
 
 /** POST /v1/claims/query: body is a `claim-query`. Backups are listed only after certificate and delay. */
-export const claimQueryBody = z.strictObject({ query: envelopeTextField, kem: kemOffer.optional() });
+export const claimQueryBody = z.object({ query: envelopeTextField, kem: kemOffer.optional() });
 export const claimQueryResponse = z.object({
   status: z.enum(CLAIM_STATUSES),
   openedAt: timestampField,
   expiresAt: timestampField,
   approvalsNeeded: z.int().min(1),
-  /** The epoch in force on this node, as a hint to fetch the chain. Earlier releases omit it. */
-  epoch: z.int().min(1).optional(),
+  /** The epoch in force on this node, as a hint to fetch the chain. */
+  epoch: epochField,
   /** Every vote this node knows. */
   votes: z.array(envelopeTextField).max(128),
   /** Vouches, which make guardians' votes from earlier epochs count in the current one. */
-  vouches: z.array(envelopeTextField).max(128).optional(),
+  vouches: z.array(envelopeTextField).max(128),
   /** The admissions that this node knows. It accepts evidence after one admission or approval. */
-  admissions: z.array(envelopeTextField).max(128).default([]),
+  admissions: z.array(envelopeTextField).max(128),
   /** The listed evidence, and whether each file has been uploaded to this node. */
-  evidence: z
-    .array(z.object({ digest: digestField, isHere: z.boolean() }))
-    .max(LIMITS.evidenceFiles)
-    .default([]),
+  evidence: z.array(z.object({ digest: digestField, isHere: z.boolean() })).max(LIMITS.evidenceFiles),
   /** End of the delay by this node's clock; null before the certificate. */
   delayEndsAt: timestampField.nullable(),
   /** True while a pause holds an item back. The dates include it. */
@@ -186,7 +187,7 @@ export const claimQueryResponse = z.object({
   backups: z.array(claimedBackup).max(LIMITS.backupsPerClaim),
   /** Backups that this claim cannot open, if any. `reason` is `deleted`, `renamed`, `left-behind`, `damaged`, `expired` or `after-release`. */
   unavailable: z.array(unavailableBackup).max(LIMITS.backupsPerClaim).optional(),
-  /** The wills that an approved recovery can take over. Absent from releases that take over none. */
+  /** The wills that a recovery can take over. Absent from an inheritance claim, and until this node can tell. */
   wills: z.array(claimedWill).max(LIMITS.backupsPerClaim).optional(),
   /** Present for an inheritance claim. */
   heirs: z
@@ -203,11 +204,11 @@ export const claimQueryResponse = z.object({
 export type ClaimQueryResponse = z.infer<typeof claimQueryResponse>;
 
 /** POST /v1/attempts/ticket: body is an `attempt-request`. 409 ATTEMPT_TAKEN carries `ticket`, the node's own last one. */
-export const ticketBody = z.strictObject({ request: envelopeTextField });
+export const ticketBody = z.object({ request: envelopeTextField });
 export const ticketResponse = z.object({ ticket: envelopeTextField });
 
 /** POST /v1/attempts/evaluate */
-export const evaluateBody = z.strictObject({
+export const evaluateBody = z.object({
   request: envelopeTextField,
   alpha: pointField,
   tickets: z.array(envelopeTextField).min(1).max(50),
@@ -216,7 +217,7 @@ export type EvaluateBody = z.infer<typeof evaluateBody>;
 export const evaluateResponse = z.object({ evaluation: envelopeTextField });
 
 /** POST /v1/releases: body is a `release-request` signed by session key and claim key. */
-export const releaseBody = z.strictObject({
+export const releaseBody = z.object({
   request: envelopeTextField,
   /** Whether to append the payload C as raw bytes. One node's copy is enough. */
   withPayload: z.boolean(),
@@ -242,7 +243,7 @@ export const problemResponse = z.looseObject({
 export type Problem = z.infer<typeof problemResponse>;
 
 /** POST /v1/enrolments/invite: whether an invite admits a new owner. If not, the response is the problem that staging would give. */
-export const checkInviteRequest = z.strictObject({ tokenKey: inviteUse.shape.tokenKey });
+export const checkInviteRequest = z.object({ tokenKey: inviteUse.shape.tokenKey });
 export const checkInviteResponse = z.object({ status: z.literal('open') });
 
 /** GET /v1/portal: the portal files that a node serves, and their digest. */

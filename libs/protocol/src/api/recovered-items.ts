@@ -4,8 +4,8 @@ import { kemOffer } from '../claims/session-kem.js';
 import { LIMITS } from '../limits.js';
 import { base64urlOf, base64urlUpTo, envelopeTextField, timestampField } from '../statements/fields.js';
 
-/** Asks for the policies on offer for one item. The request's nonce binds `kem`. Older nodes refuse it, and report no choice. */
-export const policiesRequest = z.strictObject({ backupId: base64urlOf(16), kem: kemOffer });
+/** Asks for the policies on offer for one item. The request's nonce binds `kem`. */
+export const policiesRequest = z.object({ backupId: base64urlOf(16), kem: kemOffer });
 export type PoliciesRequest = z.infer<typeof policiesRequest>;
 
 const offeredPolicy = z.object({

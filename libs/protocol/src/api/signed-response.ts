@@ -27,7 +27,7 @@ const SIDES = {
 
 /** The member with which a public request asks for a signed response, and names the key that the caller knows. */
 export const signatureRequest = z.object({
-  signResponse: z.strictObject({ key: signingKeyField, nonce: base64urlOf(NONCE_BYTES) }),
+  signResponse: z.object({ key: signingKeyField, nonce: base64urlOf(NONCE_BYTES) }),
 });
 const signedBody = z.object({ responseSignature: z.object({ key: signingKeyField, signature: signatureField }) });
 
@@ -57,7 +57,7 @@ export function responseKeysOf(membership: Membership, index: number) {
   return { keys, isRequired };
 }
 
-/** Adds a {@link signatureRequest} with a fresh nonce to a body. Nodes that do not sign reject it. */
+/** Adds a {@link signatureRequest} with a fresh nonce to a body. */
 export function withSignatureRequest<Body extends object>(body: Body, key: string, rng: Rng): Body {
   return { ...body, signResponse: { key, nonce: encodeBase64url(rng.bytes(NONCE_BYTES)) } };
 }

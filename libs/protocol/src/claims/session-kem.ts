@@ -1,6 +1,6 @@
 /**
- * A claimant's X-Wing key. Released programs reject new fields in statements, so the key travels beside a request whose
- * signed nonce is its hash (docs/protocol/suites.md).
+ * A claimant's X-Wing key. The signed statements have no field for it, so the key travels beside a request whose signed
+ * nonce is its hash (docs/protocol/suites.md).
  */
 import {
   decodeBase64url,
@@ -18,8 +18,8 @@ import * as z from 'zod';
 import { ProtocolError } from '../errors.js';
 import { kemKeyField, nonceField } from '../statements/fields.js';
 
-/** The key to seal the response's secrets to. It also declares that the client supports suite 2. */
-export const kemOffer = z.strictObject({ key: kemKeyField, salt: nonceField });
+/** The key to seal the response's secrets to. Nothing of a suite 2 backup is sealed to another key. */
+export const kemOffer = z.object({ key: kemKeyField, salt: nonceField });
 export type KemOffer = z.infer<typeof kemOffer>;
 
 /** Make one for each request, because its salt keeps the nonce unique. */

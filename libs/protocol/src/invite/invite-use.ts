@@ -25,7 +25,7 @@ const SEED_BYTES = 32;
  * Binds an invite to one owner key. The token stays on the device, because a guardian that saw it could spend it
  * elsewhere on its own key.
  */
-export const inviteUse = z.strictObject({ tokenKey: signingKeyField, tokenSignature: signatureField });
+export const inviteUse = z.object({ tokenKey: signingKeyField, tokenSignature: signatureField });
 type InviteUse = z.infer<typeof inviteUse>;
 
 /** Derives the key pair of an invite's 16-byte token. Guardians know the public key from the `invite` statement. */

@@ -11,11 +11,11 @@ import { findKemDigest, suiteOf } from './suite.js';
 const DIGEST_BYTES = 24;
 
 /** One guardian's public keys for an epoch, and for the reshare that leads to it. */
-export const kemKeys = z.strictObject({ sealing: kemKeyField, reshare: kemKeyField });
+export const kemKeys = z.object({ sealing: kemKeyField, reshare: kemKeyField });
 export type KemKeys = z.infer<typeof kemKeys>;
 
 /** POST /v1/federation/kem-keys: those of the requested keys that the node has. */
-export const kemKeysRequest = z.strictObject({ digests: z.array(base64urlOf(DIGEST_BYTES)).min(1).max(50) });
+export const kemKeysRequest = z.object({ digests: z.array(base64urlOf(DIGEST_BYTES)).min(1).max(50) });
 export const kemKeysResponse = z.object({ keys: z.array(kemKeys).max(50) });
 
 /** The digest of a guardian's X-Wing keys, in its card. */

@@ -15,10 +15,10 @@ import type { InstanceTexts } from './verified-facts.js';
 const proof = z.array(envelopeTextField).min(1).max(51);
 
 /** The config chain with the proof of each step. All of it is public. */
-export const membershipRecord = z.strictObject({
+export const membershipRecord = z.object({
   founding: envelopeTextField,
   /** Successor configs with their commit certificates, by ascending epoch. */
-  successors: z.array(z.strictObject({ config: envelopeTextField, certificate: proof })).max(1000),
+  successors: z.array(z.object({ config: envelopeTextField, certificate: proof })).max(1000),
   /** Each instance's claim followed by its acknowledgements, in order of acknowledgement. */
   instances: z.array(proof).max(5000),
   /** The q votes for the terms in force; empty if there are none. */

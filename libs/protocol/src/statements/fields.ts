@@ -99,8 +99,13 @@ export function perPath<T extends z.ZodType>(value: T) {
 
 /** One value per guardian index, as a list sorted by index without repeats. */
 export function perGuardian<T extends z.ZodRawShape>(shape: T) {
+  return inIndexOrder(z.strictObject({ index: indexField, ...shape }));
+}
+
+/** A list of entries that each have a guardian's `index`, in rising order. */
+export function inIndexOrder<T extends z.ZodType>(entrySchema: T) {
   return z
-    .array(z.strictObject({ index: indexField, ...shape }))
+    .array(entrySchema)
     .max(50)
     .refine(
       (entries) =>

@@ -12,18 +12,15 @@ import {
   unopenedBackups,
   type KemOffer,
   verifyKemOffer,
-  suiteOfManifest,
-  type Membership,
   hasRecordGap,
   memoryOf,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';
 import { fromInput } from '../../platform/problem/index.js';
-import { upgradeNeeded } from '../backups/storage/backup-problems.js';
 import { EvidenceRepository } from '../claims/evidence/evidence.repository.js';
 import { isPauseShown } from '../claims/pause/objections.js';
-import type { BackupSnapshot, ClaimSnapshot } from '../claims/status/claim-snapshot.js';
+import type { ClaimSnapshot } from '../claims/status/claim-snapshot.js';
 import { ClaimStatusService } from '../claims/status/claim-status.service.js';
 import { hasJoined, heirsProgressOf } from '../inheritance/claim-progress.js';
 import { FederationService } from '../membership/federation.service.js';
@@ -51,8 +48,8 @@ export class ClaimQueryService {
 
   /**
    * @param text - A `claim-query`, signed by the claim's session key in any epoch that has begun.
-   * @param kem - Without it, suite 2 backups are not listed.
-   * @throws ProblemError UPGRADE_NEEDED, CLAIM_NOT_FOUND, FEDERATION_MOVED, SIGNATURE_INVALID, CLOCK_SKEW, …
+   * @param kem - The key to which the plans of wills that were taken over are sealed.
+   * @throws ProblemError CLAIM_NOT_FOUND, FEDERATION_MOVED, SIGNATURE_INVALID, CLOCK_SKEW, …
    */
   async query(text: string, kem?: KemOffer): Promise<ClaimQueryResponse> {
     const query = await fromInput(() => parseEnvelopeOf(text, 'claim-query'));
@@ -75,8 +72,7 @@ export class ClaimQueryService {
     const reached = isRejected ? 'rejected' : claim.status === 'released' ? 'released' : state.status;
     // The claimant must learn that anything more needs a new claim. Owners and guardians still see the release.
     const hasExpired = reached === 'released' && this.clock.now() > state.expiresAt;
-    const due = isJoined || hasExpired || isRejected ? [] : shownItems(snapshot, this.clock.now()).backups;
-    const visible = kemKey === null ? await fromInput(() => suite1Backups(due, membership, query.body.epoch)) : due;
+    const visible = isJoined || hasExpired || isRejected ? [] : shownItems(snapshot, this.clock.now()).backups;
     // A ticket request comes next, so start the quorum read while the claimant's device derives its keys.
     for (const {
       row,
@@ -91,7 +87,7 @@ export class ClaimQueryService {
       isJoined ? [] : this.items.listWills(snapshot, this.clock.now(), kemKey),
     ]);
     const unusable = visible.filter((_, at) => described[at]?.length === 0);
-    // They stay in `backups`, so that clients of earlier releases try them and get CLAIM_EXPIRED.
+    // They stay in `backups` too, where clients find their details. An attempt gets CLAIM_EXPIRED.
     const expired = expiredBackups(state, visible, this.clock.now());
     if (hasExpired && claim.kind === 'recovery') expired.push(...unopenedBackups(snapshot.backups, snapshot.wills));
     const unavailable = [...unusable.map(({ backupId }) => ({ backupId, reason: 'damaged' })), ...expired, ...lost];
@@ -132,17 +128,4 @@ export class ClaimQueryService {
     if (approvedAt === null || delayEndsAt === null) return claim.expires_at;
     return this.clock.now() < delayEndsAt ? delayEndsAt + LIMITS.claimLifetimeSeconds * 1000 : expiresAt;
   }
-}
-
-/**
- * The versions for a client without suite 2. A backup that has moved to it is omitted whole, because its replaced version would
- * pass for the current one. Anyone can plant a suite 2 backup, so that is an error only if nothing remains.
- */
-function suite1Backups(due: readonly BackupSnapshot[], membership: Membership, clientEpoch: number): BackupSnapshot[] {
-  const moved = due.filter(({ row }) => suiteOfManifest(row.manifest) === 'wardkeep-2').map(({ backupId }) => backupId);
-  const readable = due.filter(({ backupId }) => !moved.includes(backupId));
-  if (readable.length > 0 || moved.length === 0) return readable;
-  // A current client may only have missed the switch.
-  membership.requireCurrentEpoch(clientEpoch);
-  throw upgradeNeeded();
 }

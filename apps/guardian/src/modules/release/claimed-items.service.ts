@@ -68,12 +68,11 @@ export class ClaimedItemsService {
     ];
   }
 
-  /** A recovery's claimant gets a will's conditions and plan only once she owns it, and a suite 2 will only with an X-Wing key. */
+  /** A recovery's claimant gets a will's conditions and plan only once she owns it. */
   async listWills(snapshot: ClaimSnapshot, now: number, kemKey: string | null): Promise<ReportedWill[]> {
     // Anyone can plant wills under her name, and they must not crowd out hers.
     const wills = shownItems(snapshot, now)
-      .wills.filter(({ row }) => kemKey !== null || suiteOfManifest(row.manifest) === 'wardkeep-1')
-      .sort((a, b) => Number(isWillAtStake(b)) - Number(isWillAtStake(a)))
+      .wills.toSorted((a, b) => Number(isWillAtStake(b)) - Number(isWillAtStake(a)))
       .slice(0, LIMITS.backupsPerClaim);
     const found: ReportedWill[] = [];
     for (const will of wills) {
@@ -96,6 +95,8 @@ export class ClaimedItemsService {
     snapshot: ClaimSnapshot,
     kemKey: string | null,
   ): Promise<Pick<ReportedWill, 'owned'>> {
+    // The key of a suite 2 plan is never sealed with X25519.
+    if (kemKey === null && suiteOfManifest(row.manifest) === 'wardkeep-2') return {};
     const contents = await this.commitments.find(this.db, row, 'inheritance', snapshot.membership);
     if (contents === null) return {};
     const policy = (await this.policies.findPolicies([row])).get(row.manifest_id) ?? row.policy;

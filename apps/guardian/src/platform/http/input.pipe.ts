@@ -16,18 +16,19 @@ export class InputPipe implements PipeTransform {
     const { body, query, params } = this.route;
     switch (type) {
       case 'body':
-        return parse(body, value, 'BODY_INVALID', '');
+        return parseInput(body, value, 'BODY_INVALID', '');
       case 'query':
-        return parse(query, value, 'PARAMETER_INVALID', 'query');
+        return parseInput(query, value, 'PARAMETER_INVALID', 'query');
       case 'param':
-        return parse(params?.[name], value, 'PARAMETER_INVALID', name);
+        return parseInput(params?.[name], value, 'PARAMETER_INVALID', name);
       case 'custom':
         return value;
     }
   }
 }
 
-function parse(schema: z.ZodType | undefined, value: unknown, code: PlatformCode, name: string): unknown {
+/** @throws ProblemError with `code`, and the first issues. */
+export function parseInput<T>(schema: z.ZodType<T> | undefined, value: unknown, code: PlatformCode, name: string): T {
   if (schema === undefined) throw new Error('handler takes an input that its route does not declare');
   const parsed = schema.safeParse(value);
   if (parsed.success) return parsed.data;

@@ -3,6 +3,7 @@ import { encodeBase64url } from '@wardkeep/crypto/internal';
 import { signatureRequest, signResponse } from '@wardkeep/protocol/internal';
 import type { Request } from 'express';
 import { Keystore } from '../keystore/keystore.js';
+import { parseInput } from './input.pipe.js';
 import { contextOf, type RequestContext } from './request-context.js';
 import { framedResponse } from './stream-response.js';
 
@@ -17,15 +18,18 @@ const UNSIGNED_CODES: ReadonlySet<string> = new Set([
   'REQUEST_INVALID',
 ]);
 
-/** Moves a request for a signature from the body, whose schema is strict, to the context. A malformed one stays. */
+/**
+ * Moves a request for a signature from the body to the context.
+ *
+ * @throws ProblemError BODY_INVALID if it is malformed.
+ */
 export function takeSignatureRequest(request: Request, path: string): void {
   const body: unknown = request.body;
   if (typeof body !== 'object' || body === null || !('signResponse' in body)) return;
-  const parsed = signatureRequest.safeParse(body);
-  if (!parsed.success) return;
+  const { key } = parseInput(signatureRequest, body, 'BODY_INVALID', '').signResponse;
   const { signResponse: _, ...rest } = body;
   request.body = rest;
-  contextOf(request).signing = { request: { path, body }, key: parsed.data.signResponse.key };
+  contextOf(request).signing = { request: { path, body }, key };
 }
 
 /** Signs and frames the responses of the public listener (docs/protocol/responses.md). */

@@ -5,7 +5,7 @@ import { ANYONE } from './access.js';
 import type { RouteTable } from './declaration.js';
 import { PAUSE_PAGE_PATH, PAUSE_PATH, PAUSE_STATUS_PATH } from './paths.js';
 
-const pauseRequest = z.strictObject({ token: z.string().max(256) });
+const pauseRequest = z.object({ token: z.string().max(256) });
 export type PauseRequest = z.infer<typeof pauseRequest>;
 
 const pauseResponse = z.object({

@@ -6,14 +6,13 @@ import {
   ProtocolError,
   verifyKemOffer,
   verifyParsed,
-  type PoliciesRequest,
   type Body,
+  type CheckUpBody,
   type CheckUpResponse,
   type Membership,
   deletionTakesEffectAt,
   statementIdField,
   versionsOf,
-  suiteOfManifest,
   hasRecordGap,
   memoryOf,
 } from '@wardkeep/protocol/internal';
@@ -52,7 +51,6 @@ export class CheckUpService {
   /**
    * Reports shares of the current epoch only, because earlier ones are useless.
    *
-   * @param withSuite2 - Without it, suite 2 versions are omitted. The claims on them are not, so that any client can veto.
    * @param missing - Backups that the key may have lost without ever having committed a version here.
    * @returns The signed health report, the backups' statements, the claims on them, and the backups that the key lost
    *   to a claim. The lists are empty for an unknown owner key.
@@ -61,9 +59,7 @@ export class CheckUpService {
    */
   async respond(
     text: string,
-    withSuite2 = false,
-    missing: readonly string[] = [],
-    { policiesOf, withNames }: { policiesOf?: PoliciesRequest | undefined; withNames?: true | undefined } = {},
+    { missing = [], policiesOf, withNames }: Omit<CheckUpBody, 'request'> = {},
   ): Promise<CheckUpResponse> {
     const membership = await this.federation.current();
     const request = await fromInput(() => this.verify(text, membership));
@@ -74,8 +70,7 @@ export class CheckUpService {
       if (request.push !== undefined) await this.channels.subscribe(request.signer.key, request.push);
     }
     const versions = [];
-    const readable = withSuite2 ? rows : rows.filter(({ manifest }) => suiteOfManifest(manifest) === 'wardkeep-1');
-    for (const row of readable) versions.push({ ...(await this.proofs.prove(row, request.nonce, membership)), row });
+    for (const row of rows) versions.push({ ...(await this.proofs.prove(row, request.nonce, membership)), row });
     const backups = versions.map(({ held }) => held);
     const health = await this.federation.sign('health', { nonce: request.nonce, backups });
     const standing = await this.claims.findPolicies(rows);
@@ -98,7 +93,7 @@ export class CheckUpService {
       rows,
       policiesOf ? { backupId: policiesOf.backupId, kemKey } : null,
     );
-    const receipts = readable.flatMap((row) => (row.backup_version === 1 ? (row.receipt ?? []) : []));
+    const receipts = rows.flatMap((row) => (row.backup_version === 1 ? (row.receipt ?? []) : []));
     const lost = { missing, takenOver: takeOvers.map(({ backupId }) => backupId) };
     const response = {
       health: health.text,

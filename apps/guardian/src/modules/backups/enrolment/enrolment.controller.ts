@@ -1,6 +1,6 @@
 import { Body, Controller } from '@nestjs/common';
 import {
-  type checkUpBody,
+  type CheckUpBody,
   type CheckUpResponse,
   type CommitRequest,
   type DeliveryHead,
@@ -8,7 +8,6 @@ import {
   PUBLIC_API,
   type StageHead,
 } from '@wardkeep/protocol/internal';
-import type { z } from 'zod';
 import { Database } from '../../../platform/database/index.js';
 import { Caller, type Payload, RawPayload, Route } from '../../../platform/http/index.js';
 import type { PeerCaller } from '../../peers/peer-auth.service.js';
@@ -50,8 +49,8 @@ export class EnrolmentController {
 
   /** Reports the owner's backups on this node, with proofs of possession. */
   @Route(PUBLIC_API.checkUp)
-  async checkUp(@Body() body: z.infer<typeof checkUpBody>): Promise<CheckUpResponse> {
-    return this.checkUps.respond(body.request, body.withSuite2, body.missing, body);
+  async checkUp(@Body() body: CheckUpBody): Promise<CheckUpResponse> {
+    return this.checkUps.respond(body.request, body);
   }
 
   /** Stages and commits a version for an owner's device that could not reach this node. Idempotent. */

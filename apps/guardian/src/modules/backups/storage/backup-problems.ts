@@ -51,6 +51,6 @@ const suiteProblem = defineProblems({
   UPGRADE_NEEDED: 409,
 });
 
-/** Released clients show the detail as it is. */
+/** Refuses suite 1 sealing for a suite 2 backup, in a release, a renewal or a plan. */
 export const upgradeNeeded = (): Error =>
-  suiteProblem('UPGRADE_NEEDED', 'the backup has post-quantum protection: upgrade this app to Wardkeep 0.8 or later');
+  suiteProblem('UPGRADE_NEEDED', 'the backup has post-quantum protection: upgrade this app');
