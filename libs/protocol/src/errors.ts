@@ -70,8 +70,6 @@ export const PROTOCOL_ERROR_CODES = [
   'IDENTITY_MISMATCH',
   /** A name mixes scripts or has no transliteration. Enter the passport's Latin line. */
   'SCRIPT_NOT_SUPPORTED',
-  /** A name is in a script that guardians before release 0.13 cannot read. */
-  'SCRIPT_NEEDS_UPGRADE',
   /** A machine-readable zone cannot be parsed. */
   'MRZ_MALFORMED',
   /** An identity nonce is not 32 bytes. */

@@ -5,8 +5,8 @@ import { formatTime } from '../terminal/time.js';
 import { shownLabel } from './choose-backup.js';
 import { overrideLines } from './overridden.view.js';
 import { postQuantumAdvice, postQuantumLines } from './post-quantum.view.js';
-import { shortageLines } from './shortage.view.js';
 import { type ReleaseDates, whenOf } from './release-date.view.js';
+import { shortageLines } from './shortage.view.js';
 
 /** Whether a veto would change nothing for this backup. */
 const isOver = (status: string): boolean => isClosedStatus(status) || status === 'released';

@@ -63,7 +63,6 @@ const REASONS: Readonly<Record<UnknownReason, string>> = {
   'heirs-only': 'without memorable information, only seeds and keys can be compared',
   'other-memorable': 'that takes the former memorable information',
   'used-up': 'the rehearsals are used up',
-  unsupported: 'some guardian does not support rehearsals yet',
   unavailable: 'too few guardians accepted the rehearsal; to learn why, run wardkeep check-up',
 };
 

@@ -103,8 +103,7 @@ export function addOwnBackupCommands(program: Command, session: Session): void {
     summary: 'stop a claim on your backups that you did not open',
     options: {
       ...STATE_OPTION,
-      '--backup <id>':
-        'send the veto for this backup only; it counts for your others too, except with guardians that run 0.2.0',
+      '--backup <id>': 'send the veto for this backup only; it counts for the others of the same owner key too',
     },
     schema: z.strictObject({ state: stateField, backup: z.string().optional() }),
     async run(call) {

@@ -12,8 +12,6 @@ function requireRight({ outcome, guessesLeft }: RehearsalResult): void {
   if (outcome === 'wrong') throw Object.assign(new WrongMemorableError(guessesLeft), { extras: { outcome } });
   if (outcome === 'used-up')
     throw new CliError('REHEARSALS_USED_UP', 'not tested: the rehearsals of this version are used up');
-  if (outcome === 'unsupported')
-    throw new CliError('REHEARSAL_UNSUPPORTED', 'not tested: some guardians must upgrade first');
   if (outcome === 'heirs-only')
     throw new CliError('USAGE', 'only heirs can open this item, so it has no memorable information');
 }

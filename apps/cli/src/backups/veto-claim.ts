@@ -40,7 +40,7 @@ export function chooseClaim(
 }
 
 /**
- * Submits a veto for each backup, as guardians of earlier releases need. One that fails does not leave the others open.
+ * Submits a veto for each backup, because a device can hold unrelated keys. One that fails does not leave the others open.
  *
  * @throws The first failure, after printing the outcome for each backup.
  */

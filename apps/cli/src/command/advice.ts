@@ -85,7 +85,6 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   DELAY_NOT_OVER: 'The waiting time is not over: wardkeep claim status shows when it ends.',
   PATH_LOCKED: 'Only the guardians can allow more guesses: wardkeep case unlock',
   ATTEMPTS_TOO_MANY: 'Waiting does not help. Talk to the guardians, then open a new claim: wardkeep claim open',
-  REHEARSAL_UNSUPPORTED: RENEWAL_ADVICE,
   REHEARSALS_USED_UP: RENEWAL_ADVICE,
   REHEARSALS_TOO_MANY: RENEWAL_ADVICE,
   REHEARSAL_CONFLICT: 'Another device with your Wardkeep key was rehearsing at the same time. Try again.',
@@ -103,7 +102,6 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
     'Restore a share file of the current epoch. If there is none, wardkeep guardian status shows how to replace this node.',
   SCRIPT_NOT_SUPPORTED:
     'Type each name in one script, with a Unicode keyboard, or in Latin letters that you will always use.',
-  SCRIPT_NEEDS_UPGRADE: 'Ask the guardians to upgrade, or type the name in Latin letters and note that spelling.',
   CONDITIONS_UNCONFIRMED: 'Nothing was changed. To see the conditions, run: wardkeep policy choose',
   BACKUP_AMBIGUOUS:
     'No guess was used. Select the backup from before the device was lost: wardkeep claim recover --backup ID',

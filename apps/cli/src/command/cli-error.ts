@@ -32,8 +32,6 @@ export const CLI_ERROR_CODES = Object.freeze({
   CLAIMS_UNKNOWN: EXIT.tooFewGuardians,
   /** `rehearse` tested nothing, because the version's wrong guesses are used up. */
   REHEARSALS_USED_UP: EXIT.locked,
-  /** `rehearse` tested nothing, because some guardians must upgrade first. */
-  REHEARSAL_UNSUPPORTED: EXIT.refused,
   /** The guardians reject this machine's signatures because its clock is wrong. */
   CLOCK_WRONG: EXIT.failed,
   /** `fedimint-cli` is not on the PATH, or is too old. */

@@ -114,7 +114,6 @@ describe('when the command line itself fails', () => {
     ['INTERRUPTED', 1],
     ['CLAIMS_UNKNOWN', 6],
     ['REHEARSALS_USED_UP', 5],
-    ['REHEARSAL_UNSUPPORTED', 7],
     ['CLOCK_WRONG', 1],
     ['FEDIMINT_CLI_MISSING', 1],
     ['FEDIMINT_CLI_FAILED', 1],

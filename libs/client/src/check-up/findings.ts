@@ -86,7 +86,7 @@ export function mailSendersOf(
 ): NonNullable<BackupHealth['mail']> {
   const current = [...responses].filter(([, { statements }]) => statements.includes(policy));
   const guardiansReporting = (warns: boolean): number[] =>
-    current.filter(([, { warnsByMail }]) => warnsByMail?.includes(backupId) === warns).map(([index]) => index);
+    current.filter(([, { warnsByMail }]) => warnsByMail.includes(backupId) === warns).map(([index]) => index);
   return { senders: guardiansReporting(true), nonSenders: guardiansReporting(false) };
 }
 

@@ -11,7 +11,7 @@ import type { CheckUpResult } from '../owner/health/result.js';
 /** A claim that may still open some of the owner's backups. */
 export interface LiveClaim {
   readonly claimId: string;
-  /** Guardians of earlier releases need a veto for each. */
+  /** Veto each, because they may belong to unrelated keys. */
   readonly backupIds: readonly string[];
   /** Whether it has already opened a backup. */
   readonly hasOpened: boolean;

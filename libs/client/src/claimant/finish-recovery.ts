@@ -2,7 +2,7 @@
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import { isReached } from '@wardkeep/protocol/internal';
 import { federationTime } from '../core/clock-correction.js';
-import { changeState, readState, type ClientContext, type DeviceState, type StoredClaim } from '../core/index.js';
+import { changeState, type ClientContext, type DeviceState, readState, type StoredClaim } from '../core/index.js';
 import { getStoredClaim, loadClaim, type OpenedClaim } from './claim/claim-session.js';
 import { eraseBlinds, isFinished, isRecovery, takeOversOf } from './claim/erased-secrets.js';
 import { queryClaim } from './claim/query-claim.js';

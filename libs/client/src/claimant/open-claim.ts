@@ -33,7 +33,6 @@ import { dropClaim } from './drop-claim.js';
 import { saveDocuments, requireDocumentLimit, sealDocuments, type DocumentInput } from './claim/documents.js';
 import { acrossEpochs } from '../core/across-epochs.js';
 import { sendEvidence } from './send-evidence.js';
-import { requireReadableNames } from '../federation/own-scripts.js';
 
 /** Input to {@link openClaim}. */
 export interface OpenClaimInput {
@@ -111,8 +110,6 @@ async function buildAndStore(
     membershipForSealing(context, federation),
     askTime(context, federation),
   ]);
-  const names = [identity, heir?.identity ?? [], heir?.otherNames ?? []].flat();
-  await requireReadableNames(context, federation, names, 'quorum');
   const built = await withProgress(context, 'derive-keys', () =>
     buildClaim(
       { config, identity, contact, heir, now, signedAt: () => federationTime(context, federation) },

@@ -53,7 +53,7 @@ export class GuardianApi {
   readonly transport: GuardianTransport;
   /** Finds the guardian's new address; null for a node of an invite. */
   readonly places: GuardianLocator | null;
-  /** Null in a suite 1 config. */
+  /** Null for a node that is asked only for the membership: an invite's, or a former guardian. */
   readonly #signer: ExpectedSigner | null;
   #urls: readonly string[];
   /** Position of the URL that last worked. */
@@ -101,7 +101,7 @@ export class GuardianApi {
     return this.#call('kemKeys', body, options);
   }
 
-  /** Asks whether an invite admits a new owner. Nodes before 0.13 lack the route. */
+  /** Asks whether an invite admits a new owner. */
   checkInvite(body: BodyOf<'checkInvite'>, options?: RequestOptions): Promise<ResponseOf<'checkInvite'>> {
     return this.#call('checkInvite', body, options);
   }
@@ -208,6 +208,7 @@ export class GuardianApi {
             transfer: { stallMs: timeoutMs, onBytes: payload.onBytes },
           };
     const signer = UNSIGNED_ROUTES.has(route) ? null : this.#signer;
+    if (signer === null && !UNSIGNED_ROUTES.has(route)) throw new Error(`${route} needs the guardian's signing key`);
     const body = signer && content ? protocol.withSignatureRequest(content, signer.key, signer.rng) : content;
     let last: unknown;
     let unverified: Error | undefined;

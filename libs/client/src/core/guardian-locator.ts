@@ -6,7 +6,6 @@ import {
   hasGuardian,
   type Membership,
   type MembershipRecord,
-  responseKeysOf,
   type UrlAnnouncement,
 } from '@wardkeep/protocol/internal';
 import { learnAnnouncements, guardianUrlsOf } from './announcements.js';
@@ -61,8 +60,7 @@ export class PeerLocator implements GuardianLocator {
   /** Former guardians are asked only for the membership. */
   #signerOf(index: number) {
     if (!hasGuardian(this.#membership.current, index)) return null;
-    const { keys, isRequired } = responseKeysOf(this.#membership, index);
-    return isRequired ? { key: keys[0], rng: this.#rng } : null;
+    return { key: this.#membership.getMember(index).signingKey, rng: this.#rng };
   }
 
   async findNewer(context: ClientContext, guardian: GuardianApi): Promise<boolean> {

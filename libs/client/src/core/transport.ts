@@ -71,7 +71,8 @@ const SEND_BUFFER_MS = 120_000;
 export function fetchTransport(fetcher?: typeof fetch): GuardianTransport {
   const upload = fetcher === undefined ? findUpload() : undefined;
   const request = fetcher ?? globalThis.fetch;
-  const isBrowser = fetcher === undefined && 'location' in globalThis;
+  // Not `location`, which some runtimes that send no `Origin` define too.
+  const isBrowser = fetcher === undefined && 'isSecureContext' in globalThis;
   const transport: GuardianTransport = {
     async send({ url, method, body, timeoutMs, signal, transfer }) {
       const stall = transfer && new StallTimer(transfer.stallMs);
@@ -131,21 +132,9 @@ export function preconnect(transport: GuardianTransport, base: string): void {
   transport.send({ url, method: 'GET', path, timeoutMs: PRECONNECT_TIMEOUT_MS }).catch(() => undefined);
 }
 
-/** Origins of nodes from before 0.9.0, which accept only a body's own media type. */
-const needingPreflight = new Set<string>();
-const UNSUPPORTED_MEDIA_TYPE = 415;
-
-/** Saves a round trip. An older node rejects the request before it reads the body, so it is safe to repeat. */
-async function fetchWithoutPreflight(url: string, init: UploadInit): Promise<Response> {
-  const { origin } = new URL(url);
-  if (!needingPreflight.has(origin)) {
-    const response = await fetch(url, { ...init, headers: { ...init.headers, 'content-type': SAFELISTED_TYPE } });
-    if (response.status !== UNSUPPORTED_MEDIA_TYPE) return response;
-    needingPreflight.add(origin);
-    await response.body?.cancel();
-  }
-  return fetch(url, init);
-}
+/** Saves a round trip. Nodes accept this type only with the `Origin` header, which browsers add to every POST. */
+const fetchWithoutPreflight = (url: string, init: UploadInit): Promise<Response> =>
+  fetch(url, { ...init, headers: { ...init.headers, 'content-type': SAFELISTED_TYPE } });
 
 /** A frame is sent as a Blob, because `fetch` cannot stream a request over HTTP/1.1. */
 const contentOf = (body: unknown, { type, parts }: WireBody): Blob | string =>

@@ -26,7 +26,6 @@ import {
 } from '../core/index.js';
 import { submitToQuorum } from '../core/submit.js';
 import { openForClaim } from '../core/refresh-federation.js';
-import { requireReadableNames } from '../federation/own-scripts.js';
 
 /** Input to {@link joinClaim}. */
 export interface JoinClaimInput {
@@ -102,7 +101,6 @@ async function buildAndStore(
   claimId: StatementId,
   { identity, contact = '' }: JoinClaimInput,
 ): Promise<StoredJoin> {
-  await requireReadableNames(context, federation, [identity], 'quorum');
   const { federationId, current: config } = await membershipForSealing(context, federation);
   const now = await askTime(context, federation);
   const built = await buildJoin({ config, claimId, identity, contact, now }, context.rng);

@@ -15,7 +15,7 @@ const TIMEOUT_MS = 8000;
 
 /**
  * Asks the guardians whether the invite that this device joined with still admits a new owner. It takes no use of the
- * invite. Returning is no promise: guardians that are down or too old to answer leave the decision to the enrolment.
+ * invite. Returning is no promise: guardians that are down leave the decision to the enrolment.
  *
  * @example
  * ```ts

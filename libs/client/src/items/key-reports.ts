@@ -15,7 +15,6 @@ import {
   groupByAgreement,
   hasEpochMismatch,
   openFederation,
-  RefusedError,
   type ClientContext,
   type JoinedFederation,
 } from '../core/index.js';
@@ -51,12 +50,7 @@ export async function collectKeyReports(
       context,
       federation.guardians,
       async (guardian, options) => {
-        const request = [known, context, federation, owner, guardian, options] as const;
-        const report = await queryGuardian(...request, { withNames: true }).catch((error: unknown) => {
-          // An earlier release rejects the member. Its list of items is still worth a warning.
-          if (error instanceof RefusedError) return queryGuardian(...request);
-          throw error;
-        });
+        const report = await queryGuardian(known, context, federation, owner, guardian, options, { withNames: true });
         return { ...report, versions: await inSteps(() => versionsIn(report)) };
       },
       { step: 'check-up' },
@@ -123,8 +117,6 @@ export function shareName(key: KeyReports, a: BackupId, b: BackupId): boolean | 
   return isAgreed(key, areApart) ? false : null;
 }
 
-/** An earlier release reports only the overrides on the item itself. */
+/** Whether a guardian says that the key is overridden on any item that shares a name with this one. */
 export const saysReported = (report: KeyReport, id: BackupId): boolean =>
-  report.response.names === undefined
-    ? report.response.overridden?.some(({ backupId }) => backupId === id) === true
-    : namesOf(report, id).some(({ isReported }) => isReported);
+  namesOf(report, id).some(({ isReported }) => isReported);

@@ -2,12 +2,11 @@
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import type { FederationId } from '@wardkeep/protocol/internal';
 import { acrossEpochs } from '../core/across-epochs.js';
-import { type ClientContext, openFederation } from '../core/index.js';
-import { fewestReceipts } from './enrolment/spare.js';
+import { type ClientContext, collect, type JoinedFederation, openFederation } from '../core/index.js';
 
 /**
  * Whether to offer `withoutSpare` when a new backup fails with `TOO_FEW_GUARDIANS`: as many guardians respond as a
- * recovery needs, and all guardians run 0.13 or later. False if that many always include a spare. It is advice only.
+ * recovery needs. False if that many always include a spare. It is advice only.
  *
  * @example
  * ```ts
@@ -22,7 +21,23 @@ export async function canEnrolWithoutSpare(context: ClientContext, federationId?
   return acrossEpochs(
     context,
     await openFederation(context, federationId),
-    async (current) => (await fewestReceipts(context, current)) < current.config.size.minReceipts,
+    (current) => hasQuorumWithoutSpare(context, current),
     (isPossible) => !isPossible,
   );
+}
+
+async function hasQuorumWithoutSpare(
+  context: ClientContext,
+  { config, guardians }: JoinedFederation,
+): Promise<boolean> {
+  const need = config.size.receiptsFor(1);
+  if (need >= config.size.minReceipts) return false;
+  const { enough } = await collect(
+    // A progress event would show a guardian's response as a finished step of the enrolment.
+    { ...context, onProgress: undefined },
+    guardians,
+    (guardian, options) => guardian.federation(options),
+    { step: 'check-up', need },
+  );
+  return enough;
 }

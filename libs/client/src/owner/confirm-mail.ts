@@ -9,7 +9,7 @@ export interface OwnMail {
   readonly address: string;
   /** True once the owner has typed, on this device, a code sent to this address. */
   readonly isConfirmed: boolean;
-  /** True if the address is only in the contact text, which older guardians ignore. `changeOwnerContact` makes it explicit. */
+  /** True if the address is only in the contact text. `changeOwnerContact` makes it explicit. */
   readonly isFromContact?: boolean;
 }
 

@@ -14,7 +14,6 @@ import {
   type Plan,
 } from '@wardkeep/protocol/internal';
 import { openFederation, type ClientContext } from '../core/index.js';
-import { requireReadableNames } from '../federation/own-scripts.js';
 
 /** A person whom the owner names as executor. */
 export interface ExecutorInput {
@@ -60,8 +59,6 @@ export async function nameExecutors(
   const now = context.clock.now();
   const canonicalOf = (identity: IdentityInput): CanonicalIdentity => normalizeIdentity(identity, now).canonical;
   const known = new Map((before?.executors ?? []).map((each) => [canonicalOf(identityInputOf(each.identity)), each]));
-  const added = executors.map(({ identity }) => identity).filter((identity) => !known.has(canonicalOf(identity)));
-  await requireReadableNames(context, federation, added, 'all');
   const told: Plan['executors'] = [];
   for (const { identity, contact = '', mail = null, language = 'en' } of executors) {
     const canonical = canonicalOf(identity);

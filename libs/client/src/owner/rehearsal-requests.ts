@@ -11,14 +11,7 @@ import {
   type VerifiedManifest,
 } from '@wardkeep/protocol/internal';
 import { federationTime } from '../core/clock-correction.js';
-import {
-  collect,
-  groupByAgreement,
-  quorumError,
-  type ClientContext,
-  type JoinedFederation,
-  type Outcome,
-} from '../core/index.js';
+import { collect, groupByAgreement, quorumError, type ClientContext, type JoinedFederation } from '../core/index.js';
 import type { DeviceOwnerKey } from './owner-key.js';
 import { ownerStatementFields } from './owner-statement.js';
 
@@ -43,17 +36,13 @@ const versionOf = ({ federation, manifest }: RehearsalTarget) => ({
   manifestId: manifest.id,
 });
 
-/** An earlier release does not have the route. */
-const lacksFeature = (outcome: Outcome<unknown>): boolean =>
-  outcome.kind === 'refused' && ['REHEARSAL_UNSUPPORTED', 'NOT_FOUND'].includes(outcome.error.code);
-
 /**
  * Requires q guardians, so that no number is spent while too few are available.
  */
 export async function queryRehearsal(
   context: ClientContext,
   target: RehearsalTarget,
-): Promise<NextRehearsal | 'unsupported' | 'used-up'> {
+): Promise<NextRehearsal | 'used-up'> {
   const { guardians, membership, config } = target.federation;
   const body = { ...ownerStatementFields(target, federationTime(context, target.federation)), ...versionOf(target) };
   const request = signStatement<'rehearsal-query'>({ type: 'rehearsal-query', ...body }, target.key).text;
@@ -71,7 +60,6 @@ export async function queryRehearsal(
     },
     { step: 'check-up', need, graceMs: GRACE_MS },
   );
-  if (!enough && outcomes.some(lacksFeature)) return 'unsupported';
   const [agreed] = groupByAgreement(ok, ({ commitments }) => commitments.map((point) => encodeBase64url(point)).join());
   if (!enough || agreed === undefined || !config.size.hasRecoverQuorum(agreed.indexes.map(parseGuardianIndex)))
     throw quorumError('check-up', need, outcomes);

@@ -45,10 +45,10 @@ export interface RehearsalRequest {
 /** Result of {@link rehearse}. */
 export interface RehearsalResult {
   /**
-   * Nothing was tested if this version's guesses are `used-up`, if rehearsals are `unsupported` by some guardian, or if
-   * the item is for `heirs-only` and has no memorable information.
+   * Nothing was tested if this version's guesses are `used-up`, or if the item is for `heirs-only` and has no
+   * memorable information.
    */
-  readonly outcome: 'right' | 'wrong' | 'used-up' | 'unsupported' | 'heirs-only';
+  readonly outcome: 'right' | 'wrong' | 'used-up' | 'heirs-only';
   /** Wrong rehearsals that this version still allows; 0 if nothing was tested. */
   readonly guessesLeft: number;
 }

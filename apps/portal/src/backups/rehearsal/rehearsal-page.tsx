@@ -32,9 +32,7 @@ export default function RehearsalPage(): React.JSX.Element {
       const tested = await client.rehearse({ backupId, federationId, memorable }, options);
       setMemorable('');
       setResult(tested);
-      // The owner can do nothing about an old guardian, so that also postpones the suggestion.
-      if (tested.outcome === 'right' || tested.outcome === 'unsupported')
-        localStorage.setItem(rehearsedAtKey(backupId), String(Date.now()));
+      if (tested.outcome === 'right') localStorage.setItem(rehearsedAtKey(backupId), String(Date.now()));
     });
   };
   const back = (

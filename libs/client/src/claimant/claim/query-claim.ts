@@ -84,7 +84,7 @@ export async function queryClaim(
         return guardian.queryClaim({ query, ...(kem && { kem }) }, options);
       });
       // Before the first vote, nothing that is signed in a response reveals an epoch change.
-      if ((response.epoch ?? 0) > config.epoch) throw new MovedError(guardian.index, 'EPOCH_OVER');
+      if (response.epoch > config.epoch) throw new MovedError(guardian.index, 'EPOCH_OVER');
       return inSteps(() => check(response));
     },
     {

@@ -260,7 +260,7 @@ export function restoreProgress(
 
 /**
  * Items of other keys count too, because the lost device may hold several. A guardian lists every item only after the
- * federation's delay, and one of an earlier release lists no wills.
+ * federation's delay, and a response without `wills` confirms nothing.
  */
 function isNothingLeft(held: ReadonlySet<string>, { responses, size, askedAt }: Responses): boolean {
   const confirming = [...responses].filter(([, { status, delayEndsAt, backups, wills, unavailable = [] }]) => {

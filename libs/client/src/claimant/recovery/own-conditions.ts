@@ -17,7 +17,7 @@ export interface OwnChoice {
 
 /**
  * Guardians list an older version only if they have overridden the key that replaced it. Renewing a thief's version would
- * replace her secret for good. Nodes before 0.12 do not mark his version, so other conditions count as a sign too.
+ * replace her secret for good. Other conditions count as a sign too, so that it does not rest on the guardians' mark alone.
  *
  * @returns null if the opened version needs no confirmation; otherwise the versions' conditions if they differ, oldest first
  */

@@ -31,7 +31,7 @@ export interface ClaimedWill {
    *
    * `expired`: it needs a new claim.
    *
-   * `unsupported`: not every guardian has upgraded.
+   * `unsupported`: guardians cannot move it until someone upgrades, or report a stage that this client does not know.
    */
   readonly status: WillStatus;
   /** Set if it is `vetoed` only by a key that is reported stolen. */

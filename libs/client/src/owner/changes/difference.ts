@@ -5,15 +5,9 @@
  * - `not-recorded`: this device has no record of the old value, as when another device saved it.
  * - `heirs-only`: the item has no memorable information, without which only seeds and keys can be compared.
  * - `other-memorable`: the request does not have the old version's memorable information.
- * - `used-up`, `unsupported`, `unavailable`: no rehearsal is left, a guardian lacks the feature, or too few took part.
+ * - `used-up`, `unavailable`: no rehearsal is left, or the guardians did not hold one.
  */
-export type UnknownReason =
-  | 'not-recorded'
-  | 'heirs-only'
-  | 'other-memorable'
-  | 'used-up'
-  | 'unsupported'
-  | 'unavailable';
+export type UnknownReason = 'not-recorded' | 'heirs-only' | 'other-memorable' | 'used-up' | 'unavailable';
 
 /** One thing that a change alters, or may alter. */
 export interface Difference {

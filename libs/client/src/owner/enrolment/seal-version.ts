@@ -50,7 +50,6 @@ import { buildCheckedSalt } from '../phrase-check.js';
 import { toLabel } from '../secret-label.js';
 import { prepareForHeirs } from './policy-for-heirs.js';
 import { highestPolicyNumber, withStagedPolicies } from './staged-policies.js';
-import { requireReadableNames } from '../../federation/own-scripts.js';
 
 const SALT_BYTES = 16;
 
@@ -148,9 +147,6 @@ export async function sealVersion(
   const owner = ownerOf(context, state, federation, numbers);
   const origin = numbers.origin ?? newOrigin(owner.stored.key, context.rng);
   const backupId = backupIdOf(origin);
-  const isNewName = state.backups.every((old) => old.backupId !== backupId || old.newIdentity !== undefined);
-  if (!(version.identity instanceof Uint8Array))
-    await requireReadableNames(context, federation, [version.identity], isNewName ? 'all' : 'quorum');
   const paths = pathsOf(version, foldingSalts(context.rng).bytes(SALT_BYTES));
   const now = federationTime(context, federation);
   const signed = [numbers.replacedPolicy ?? [], state.backups.map(({ policy }) => policy)].flat();

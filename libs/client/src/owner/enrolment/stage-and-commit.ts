@@ -15,7 +15,7 @@ import { commit } from './commit.js';
 import { stage } from './stage.js';
 import { isKeyReported, mayLackTakeOver } from './refused-key.js';
 import { discardPending, saveBackup, saveCommit, saveWaiting, stopWaiting } from './stored-enrolment.js';
-import { fewestReceipts, lacksSpare } from './spare.js';
+import { lacksSpare } from './spare.js';
 
 /** Result of an enrolment or rotation. */
 export interface EnrolmentResult {
@@ -41,7 +41,7 @@ export interface ReceiptOptions {
   readonly minReceipts?: number | 'fewest' | undefined;
   /**
    * The owner agrees to finish a new backup with only q guardians, and to keep her own copy while it `hasNoSpare`. It
-   * has no effect on a renewal, or if `minReceipts` is a number. Until all guardians run 0.13, it means `fewest`.
+   * has no effect on a renewal, or if `minReceipts` is a number.
    */
   readonly withoutSpare?: boolean | undefined;
 }
@@ -81,10 +81,10 @@ export async function stageAndCommit(
   stored: StoredEnrolment,
   options: ReceiptOptions & { readonly isUnattended?: boolean | undefined },
 ): Promise<EnrolmentResult> {
-  const { guardians } = federation.config;
+  const { guardians, size } = federation.config;
   const mayLackSpare =
     options.withoutSpare === true && typeof options.minReceipts !== 'number' && stored.backupVersion === 1;
-  const need = mayLackSpare ? await fewestReceipts(context, federation) : receiptsNeeded(federation, options);
+  const need = mayLackSpare ? size.receiptsFor(1) : receiptsNeeded(federation, options);
   const fail = async (error: unknown): Promise<never> => {
     if (!isKeyReported(error)) return failWaiting(context, stored, error);
     // An owner who is not watching believes that the version will be saved, so it stays until she has seen the refusal.

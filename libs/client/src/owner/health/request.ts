@@ -7,16 +7,9 @@ import {
   MAX_MISSING_BACKUPS,
   type BackupId,
   type Body,
-  suiteOf,
 } from '@wardkeep/protocol/internal';
 import { sendDated } from '../../core/ask-time.js';
-import {
-  RefusedError,
-  type ClientContext,
-  type GuardianApi,
-  type JoinedFederation,
-  type RequestOptions,
-} from '../../core/index.js';
+import { type ClientContext, type GuardianApi, type JoinedFederation, type RequestOptions } from '../../core/index.js';
 import type { DeviceOwnerKey } from '../owner-key.js';
 
 /** What a check-up request may carry: signed, a push endpoint or mail code; beside it, further questions. */
@@ -36,7 +29,6 @@ export function sendCheckUp(
   { missing, policiesOf, withNames, ...signed }: CheckUpExtras = {},
 ) {
   const { config } = federation;
-  const withSuite2 = suiteOf(config) === 'wardkeep-2';
   return sendDated(context, federation, { index: guardian.index, mayUseOwnTime: true }, async (issuedAt) => {
     const nonce = requestNonce(policiesOf?.kem, context.rng);
     const { text: request } = signStatement<'check-up-request'>(
@@ -56,7 +48,7 @@ export function sendCheckUp(
     const response = await guardian.checkUp(
       {
         request,
-        ...(withSuite2 && { withSuite2 }),
+        withSuite2: true,
         ...(missing && { missing }),
         ...(policiesOf && { policiesOf }),
         ...(withNames && { withNames }),
@@ -88,10 +80,5 @@ export async function requestHealthOf(
   const first = await requestHealth(...request, extras);
   const listed = [...first.body.backups, ...first.response.takeOvers];
   const missing = expected.filter((id) => listed.every(({ backupId }) => backupId !== id)).slice(-MAX_MISSING_BACKUPS);
-  if (missing.length === 0) return first;
-  return requestHealth(...request, { ...extras, missing }).catch((error: unknown) => {
-    // Guardians before 0.12 reject the member.
-    if (error instanceof RefusedError) return first;
-    throw error;
-  });
+  return missing.length === 0 ? first : requestHealth(...request, { ...extras, missing });
 }

@@ -60,7 +60,7 @@ export interface BackupHealth {
   readonly takenOver: TakeOver | null;
   /**
    * Indexes of the guardians that say they can warn the owner by e-mail, and of those that lack a mail server or the address. A guardian
-   * that did not respond, runs an older release or holds a different policy from this device is in neither list.
+   * that did not respond or holds a different policy from this device is in neither list.
    */
   readonly mail?: { readonly senders: readonly number[]; readonly nonSenders: readonly number[] };
 }
