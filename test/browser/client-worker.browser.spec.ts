@@ -1,7 +1,7 @@
 // @tier full
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { type argon2id, decodeBase64url, type SecretBytes, type utf8 } from '@wardkeep/crypto/internal';
-import { decodeFrame, encodeBodyWhole, encodeInvite, FRAME_TYPE, PUBLIC_API } from '@wardkeep/protocol/internal';
+import { decodeFrame, encodeBodyWhole, encodeInvite, PUBLIC_API } from '@wardkeep/protocol/internal';
 import { buildFederation, guardianAt, inMemoryNodes } from '@wardkeep/testing';
 import type { DeviceState } from '@wardkeep/client';
 import type { BrowserClient } from '@wardkeep/client/browser';
@@ -57,10 +57,8 @@ beforeEach(async () => {
     const request = route.request();
     const path = Object.values(PUBLIC_API).find((each) => request.url().endsWith(each.path))?.path ?? '';
     const headers = { 'access-control-allow-origin': '*', 'access-control-allow-headers': 'content-type' };
-    // These nodes act as those from before 0.9.0, which tests the client's fallback.
-    if (request.headers()['content-type'] === 'text/plain') return route.fulfill({ status: 415, headers });
     const posted = request.postDataBuffer();
-    const isFrame = request.headers()['content-type'] === FRAME_TYPE;
+    const isFrame = path === PUBLIC_API.stage.path;
     const body =
       posted === null ? null : isFrame ? decodeFrame(posted) : (JSON.parse(posted.toString('utf8')) as unknown);
     const sent = { url: request.url(), path, method: body === null ? 'GET' : 'POST', body, timeoutMs: 1000 } as const;

@@ -1,5 +1,5 @@
 /** Network fault injection: dropped, delayed, altered and replayed messages. */
-import type { TestResponse, TestRequest, TestTransport } from './transport.js';
+import { withBody, type TestResponse, type TestRequest, type TestTransport } from './transport.js';
 
 /** Middleware that injects one fault. */
 export type Fault = (
@@ -50,11 +50,11 @@ export function delay(
   };
 }
 
-/** Simulates a Byzantine node: `change` replaces the honest response body. */
+/** Simulates a Byzantine node: `change` replaces the honest response body, and a scripted node signs the result. */
 export function lie(which: Which, change: (body: never, request: TestRequest) => unknown): Fault {
   return async (request, next) => {
     const answer = await next(request);
-    return picks(which, request) ? { ...answer, body: change(answer.body as never, request) } : answer;
+    return picks(which, request) ? withBody(answer, change(answer.body as never, request)) : answer;
   };
 }
 

@@ -6,15 +6,18 @@ import {
   proposeConfig,
   verifyCard,
   verifyFoundingConfig,
+  withKemKeys,
   type FederationPolicies,
   type Membership,
   type SealedConfig,
+  type Suite,
 } from '@wardkeep/protocol/internal';
 import { buildGuardian, type TestGuardian } from './guardian.js';
 import { seededRng } from './rng.js';
 
 /** A federation in one epoch whose private keys a test holds. */
 export interface TestFederation {
+  /** It has the guardians' X-Wing keys, so whatever is sealed with it has the config's suite. */
   readonly membership: Membership;
   /** The config in force: `membership.current`. */
   readonly config: SealedConfig;
@@ -34,6 +37,8 @@ export interface FederationChoices {
   readonly approvalThreshold?: number;
   readonly policies?: Partial<FederationPolicies>;
   readonly name?: string;
+  /** Defaults to suite 2. Suite 1 is for tests of federations and backups that were stored with it. */
+  readonly suite?: Suite;
   /** Equal seeds give equal federations. */
   readonly seed?: string;
   readonly now?: number;
@@ -56,7 +61,7 @@ export function buildFederation(choices: FederationChoices = {}): TestFederation
   const recoverThreshold = choices.recoverThreshold ?? majorityOf(n);
   const now = choices.now ?? Date.UTC(2030, 0, 1);
   const rng = seededRng(choices.seed ?? 'federation');
-  const guardians = Array.from({ length: n }, (_, at) => buildGuardian(at + 1, rng, now));
+  const guardians = Array.from({ length: n }, (_, at) => buildGuardian(at + 1, rng, now, { suite: choices.suite }));
   const [first, ...others] = guardians;
   if (first === undefined) throw new RangeError('a federation needs guardians');
   const proposal = {
@@ -71,7 +76,10 @@ export function buildFederation(choices: FederationChoices = {}): TestFederation
     (config, { signing }) => cosignConfig(config, signing),
     proposeConfig(proposal, first.signing),
   );
-  const membership = membershipOf(verifyFoundingConfig(signed.statement.text));
+  const membership = withKemKeys(
+    membershipOf(verifyFoundingConfig(signed.statement.text)),
+    guardians.map(({ kemKeys }) => kemKeys),
+  );
   return { membership, config: membership.current, guardians, rng, now, former: null };
 }
 

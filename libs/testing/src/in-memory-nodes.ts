@@ -99,13 +99,14 @@ function committedBy(guardians: ReadonlyMap<number, PlayedGuardian>): (HeldBacku
 
 function scriptOf(federation: TestFederation, index: number, played: PlayedGuardian): NodeScript {
   const { membership, config } = federation;
-  const { sealing } = guardianAt(federation, index);
+  const { sealing, kem } = guardianAt(federation, index);
   return {
     stage: async (body: StageRequest) => {
       const { manifest, epochPart, parcel, policy } = await verifyEnrolment(body, {
         membership,
         index,
         sealingKey: sealing,
+        kemKey: kem,
       });
       const { id } = manifest;
       const { backupId, backupVersion } = manifest.body.header;
@@ -153,7 +154,7 @@ function scriptOf(federation: TestFederation, index: number, played: PlayedGuard
         epochPart.text,
         policy,
       ]);
-      return { health: health.text, statements, claims: [], takeOvers: [] };
+      return { health: health.text, statements, claims: [], deaths: [], takeOvers: [], warnsByMail: [] };
     },
     carry: ({ statements }: SubmitStatementsRequest) => {
       const results = statements.map((each) => {

@@ -68,9 +68,9 @@ async function requireHeld({ membership }: TestFederation, { manifest, epochPart
   const { size, guardians } = membership.current;
   expect([epoch, [...parcels.keys()]]).toEqual([membership.current.epoch, guardians.map(({ index }) => index)]);
   for (const [index, parcel] of parcels) {
-    const { shard, oprfPart, releasePart } = parcel.paths.get('recovery')!;
+    const { shard, oprfPart, releasePart, blindingPart } = parcel.paths.get('recovery')!;
     expect(verifyPart(oprfPart, index, commitments.oprf)).toBe(true);
-    expect(verifyPart(releasePart, index, commitments.release)).toBe(true);
+    expect(verifyPart(releasePart, index, commitments.release, blindingPart)).toBe(true);
     expect(encodeBase64url(sha256(shard.reveal()))).toBe(commitments.shardDigests.get(index));
   }
   const shards = [...parcels.values()].slice(-size.recoverThreshold);

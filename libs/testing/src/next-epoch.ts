@@ -5,9 +5,12 @@ import {
   verifyCommitCertificate,
   verifySuccessorConfig,
   statementIdField,
+  suiteOf,
+  withKemKeys,
   type Body,
   type MembershipFacts,
   type SealedConfig,
+  type Suite,
   Membership,
 } from '@wardkeep/protocol/internal';
 import { majorityOf, type TestFederation } from './federation.js';
@@ -26,6 +29,8 @@ export interface EpochChoices {
   /** Defaults to the current epoch plus one. */
   readonly epoch?: number;
   readonly name?: string;
+  /** Defaults to the current suite. */
+  readonly suite?: Suite;
   /** Whether keys may have been stolen before. */
   readonly afterTheft?: true;
   readonly now?: number;
@@ -104,8 +109,11 @@ export function commitTo(federation: TestFederation, agreed: AgreedConfig, root:
   );
   const step = { config, certificate: verifyCommitCertificate(votes, membership, config) };
   const chain = [...membership.chain, step] as unknown as MembershipFacts['chain'];
-  const after = new Membership({ chain, instances: membership.instances });
-  return { membership: after, config, guardians, rng, now, former: federation };
+  const after = withKemKeys(
+    new Membership({ chain, instances: membership.instances }),
+    guardians.map(({ kemKeys }) => kemKeys),
+  );
+  return { membership: after, config: after.current, guardians, rng, now, former: federation };
 }
 
 /** The first q guardians of the config in force. */
@@ -115,15 +123,15 @@ export function quorumOf({ guardians, membership }: TestFederation): readonly Te
 
 /** A guardian that stays keeps its index and URL. All keys are new. */
 function membersOf(
-  { guardians }: TestFederation,
-  { leaving = [], joining = 0 }: EpochChoices,
+  { guardians, config }: TestFederation,
+  { leaving = [], joining = 0, suite = suiteOf(config) }: EpochChoices,
   { epoch, now, seed }: { readonly epoch: number; readonly now: number; readonly seed: string },
 ): readonly TestGuardian[] {
   const rng = seededRng(`${seed}/keys`);
   const staying = guardians.filter(({ index }) => !leaving.includes(index));
   const highest = Math.max(...guardians.map(({ index }) => index));
   return [
-    ...staying.map(({ index, url }) => buildGuardian(index, rng, now, { url, epoch })),
-    ...Array.from({ length: joining }, (_, at) => buildGuardian(highest + at + 1, rng, now, { epoch })),
+    ...staying.map(({ index, url }) => buildGuardian(index, rng, now, { url, epoch, suite })),
+    ...Array.from({ length: joining }, (_, at) => buildGuardian(highest + at + 1, rng, now, { epoch, suite })),
   ];
 }

@@ -10,15 +10,16 @@ import {
   sha256,
   shareScalar,
   type Rng,
-  type ScalarBytes,
 } from '@wardkeep/crypto/internal';
 import {
   combineEncryptedKey,
+  combineReleaseParts,
   encodeCertifiedPart,
   epochPartBytes,
   openParcel,
   pathEntries,
   perPathOf,
+  releasePartsAt,
   verifyManifest,
   type EpochPartFields,
   type HeldParts,
@@ -51,10 +52,17 @@ export async function openParcels({ config, guardians }: TestFederation, backup:
   const { federationId, epoch } = config;
   const manifest = verifyManifest(backup.manifest.text, { federationId });
   const sender = manifest.body.header.ownerKey;
-  const opened = guardians.map(async ({ index, sealing }) => {
+  const opened = guardians.map(async ({ index, sealing, kem }) => {
     const recipient = encodeBase64url(sealing.publicKey);
     const context = { federationId, epoch, sender, recipient, subject: manifest.id };
-    return [index, await openParcel(context, sealing, backup.parcels.get(index) ?? '')] as const;
+    return [
+      index,
+      await openParcel(
+        context,
+        manifest.body.header.suite === 'wardkeep-2' ? [kem] : sealing,
+        backup.parcels.get(index) ?? '',
+      ),
+    ] as const;
   });
   return { manifest, epochPart: backup.epochPart.text, parcels: new Map(await Promise.all(opened)) };
 }
@@ -108,17 +116,11 @@ async function dealAnew(
       );
       const info = `wardkeep/1/shards/${seed}/${manifest.id}/${path}`;
       const shards = deriveShards(encryptedKey, indexes, threshold, info);
-      const share = (pick: (parts: HeldParts) => ScalarBytes) =>
-        shareScalar(
-          combineParts(held.map((each) => ({ index: each.index, part: pick(each) }))),
-          threshold,
-          indexes,
-          rng,
-        );
-      return [
-        path,
-        { shards, oprf: share((each) => each.oprfPart), release: share((each) => each.releasePart) },
-      ] as const;
+      const key = combineParts(held.map(({ index, oprfPart }) => ({ index, part: oprfPart })));
+      const { releasePart, blindingPart } = combineReleaseParts(held);
+      const oprf = shareScalar(key, threshold, indexes, rng);
+      const release = shareScalar(releasePart, threshold, indexes, rng, blindingPart && { secret: blindingPart, rng });
+      return [path, { shards, oprf, release }] as const;
     }),
   );
   const part: EpochPartFields = {
@@ -138,10 +140,10 @@ async function dealAnew(
     nonce: identity.nonce,
     paths: new Map(
       paths.map(([path, { shards, oprf, release }]) => {
-        const [shard, oprfPart, releasePart] = [shards.get(index), oprf.parts.get(index), release.parts.get(index)];
-        if (shard === undefined || oprfPart === undefined || releasePart === undefined)
+        const [shard, oprfPart] = [shards.get(index), oprf.parts.get(index)];
+        if (shard === undefined || oprfPart === undefined)
           throw new RangeError(`no parts for guardian ${String(index)}`);
-        return [path, { shard: SecretBytes.from(shard), oprfPart, releasePart }] as const;
+        return [path, { shard: SecretBytes.from(shard), oprfPart, ...releasePartsAt(release, index) }] as const;
       }),
     ),
   });

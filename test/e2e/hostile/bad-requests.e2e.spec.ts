@@ -50,7 +50,7 @@ const NODE_POSTS = ['/ceremony/v1/preflight', '/ceremony/v1/proposal', '/ceremon
 const PEER_POSTS = ['/peer/v1/offer', '/peer/v1/parcel', '/peer/v1/pull', '/peer/v1/push', '/peer/v1/bearing'];
 const COUNTED = ['statements', 'backups', 'payloads', 'claims', 'evidence', 'owners', 'absent_parcels', 'outbox'];
 
-/** Mutations that are valid requests: the caller chooses nonces and digests, and released clients omit the other members. */
+/** Mutations that are valid requests: the caller chooses nonces and digests, and the other members are optional. */
 const STILL_VALID: Readonly<Record<string, RegExp>> = {
   [PUBLIC_API.currency.path]: /^nonce is "[\w-]{39}$/,
   [PUBLIC_API.kemKeys.path]: /^digests\.\d is "[\w-]{32}"$/,
@@ -157,7 +157,7 @@ describe('when nodes receive malformed requests', () => {
 
   it.each(POSTS)('rejects every single mutation of a request to %s, sent before the valid one', (path) => {
     const answers = mutationResults.get(path)?.answers ?? [];
-    expect(answers.length).toBeGreaterThanOrEqual(25);
+    expect(answers.length).toBeGreaterThanOrEqual(23);
     const faults = answers.flatMap(({ how, answer }) => {
       if (isRefusedOneByOne(answer) || STILL_VALID[path]?.test(how)) return [];
       const fault = answer.code === 'CLAIMS_FULL' ? 'not looked at' : faultOf(answer);

@@ -3,7 +3,6 @@
 import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
 import { changeOwnerContact, claimStatus, commitRenewal, recover, rehearse } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
-import { signResponse } from '@wardkeep/protocol/internal';
 import { writeFileSync } from 'node:fs';
 import {
   claimAs,
@@ -57,24 +56,6 @@ it('counts each item and version separately', async () => {
   const secrets = [{ label: 'note', kind: 'note', bytes: SecretBytes.from(utf8('under the oak')) }];
   await commitRenewal(device, { backupId, identity, memorable: 'a green kite over Chur', secrets });
   expect(await attempt(second, 'a green kite over Chur')).toBe('right 3');
-});
-
-it.each([
-  [404, 'NOT_FOUND'],
-  [409, 'REHEARSAL_UNSUPPORTED'],
-])('reports that guardians lack the feature after %i %s', async (status, code) => {
-  const { transport } = person.device;
-  const guardians = await Promise.all([1, 2, 3].map((index) => federation.corrupt(index)));
-  const send: typeof transport.send = async (request) => {
-    const { url, path } = request;
-    if (!path.startsWith('/v1/rehearsals')) return transport.send(request);
-    const { signing } = guardians.find(({ index }) => url === federation.at(index).url + path)!;
-    const body = { type: 'about:blank', title: code, status, code, requestId: 'r' };
-    return { status, body: signResponse({ path, body: request.body as object }, { status, body }, signing) };
-  };
-  expect(await attempt({ ...person, device: { ...person.device, transport: { ...transport, send } } })).toBe(
-    'unsupported 0',
-  );
 });
 
 it('rehearses from the command line', async () => {

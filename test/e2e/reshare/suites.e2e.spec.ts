@@ -100,7 +100,7 @@ describe('a federation that has switched to suite 2', () => {
     expect((await checkUp(device)).backups).toMatchObject([{ healthy: 3 }]);
   });
 
-  it('refuses a recorded query or release request whose X-Wing key is removed or replaced', async () => {
+  it('refuses a recorded request whose X-Wing key is replaced, and releases nothing without one', async () => {
     const person = await enrolPerson(federation);
     const { transport, sentTo } = recording();
     const claim = await claimAs(federation, person.identity, {
@@ -113,7 +113,8 @@ describe('a federation that has switched to suite 2', () => {
     const kem = buildKemOffer(generateKemKeyPair(systemRng), systemRng);
     for (const path of ['/v1/claims/query', '/v1/releases']) {
       const { url, body } = sentTo(path).at(-1)!;
-      expect(await post(url, { ...body, kem: undefined })).toMatchObject({ code: 'UPGRADE_NEEDED' });
+      const withoutKey = path === '/v1/releases' ? { code: 'UPGRADE_NEEDED' } : { backups: [expect.anything()] };
+      expect(await post(url, { ...body, kem: undefined })).toMatchObject(withoutKey);
       expect(await post(url, { ...body, kem })).toMatchObject({ code: 'WRONG_NONCE' });
     }
   });

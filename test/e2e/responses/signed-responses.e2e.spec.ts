@@ -73,7 +73,7 @@ describe('a proxy in front of every guardian', () => {
     it.each<[string, Rule]>([
       ['removes the claims', altering((body) => ({ ...body, claims: [] }))],
       ['removes the signature too', altering((body) => ({ ...body, claims: [], responseSignature: undefined }))],
-      ['removes her support for suite 2', changingRequest((body) => ({ ...body, withSuite2: undefined }))],
+      ['adds a member that nodes ignore', changingRequest((body) => ({ ...body, later: true }))],
       ['removes her request for a signature', changingRequest((body) => ({ ...body, signResponse: undefined }))],
     ])('makes the guardians unreachable in a check-up if it %s', async (_, rule) => {
       everywhere(CHECK_UP, rule);

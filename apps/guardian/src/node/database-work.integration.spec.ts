@@ -3,11 +3,11 @@
 // be explained in the commit that changes it. Appending to the log in the background is not counted.
 import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
 import { blind, systemRng, utf8 } from '@wardkeep/crypto/internal';
-import { buildReleaseRequest, type BuiltClaim, type SealedBackup } from '@wardkeep/protocol/internal';
+import type { BuiltClaim, SealedBackup } from '@wardkeep/protocol/internal';
 import { NotificationsModule } from '../modules/notifications/notifications.module.js';
 import { guessesOf } from '../modules/release/attempts/guesses.fixture.js';
 import { TaskRegistry } from '../platform/tasks/task-registry.js';
-import { IDENTITY } from '../testing/claimants.fixture.js';
+import { IDENTITY, releaseRequestOf } from '../testing/claimants.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../testing/claims-node.fixture.js';
 import { databaseWorkOf } from '../testing/database-work.js';
 import { describeOnBothEngines } from '../testing/databases.js';
@@ -67,7 +67,7 @@ describeOnBothEngines('the database work of an operation', (databases) => {
     const keys = { session: built.session.signing, claimKey: await node.claimKeyOf(sealed) };
     const { claimId, manifestId, path } = fields;
     const wanted = { claimId, manifestId, path, attempt: 1, guardianIndex: 1 };
-    const request = buildReleaseRequest(wanted, node.config, keys, node.clock.now(), systemRng);
+    const request = releaseRequestOf(wanted, node.config, keys, node.clock.now(), systemRng);
 
     // The second load precedes the quorum read. The release reuses that read, and would otherwise also load twice.
     await expectWork(() => ask(fields), { queries: 24, roundTrips: 13, transactions: 1, claimLoads: 2 });
@@ -77,7 +77,7 @@ describeOnBothEngines('the database work of an operation', (databases) => {
       transactions: 1,
       claimLoads: 1,
     });
-    await expectWork(() => node.releases.release(request.text, true), {
+    await expectWork(() => node.releases.release(request.text, true, request.kem), {
       queries: 23,
       roundTrips: 17,
       transactions: 1,

@@ -4,6 +4,7 @@ import {
   decodeBase64url,
   encodeBase64url,
   evaluateWhole,
+  kemKeyPairFromSeed,
   SecretBytes,
   sha256,
   signingKeyPairFromSeed,
@@ -14,6 +15,8 @@ import {
 import {
   type BackupOrigin,
   buildClaim,
+  buildKemOffer,
+  buildReleaseRequest,
   type BuiltClaim,
   derivePathKeys,
   EMPTY_PLAN,
@@ -147,6 +150,15 @@ export function claimOf({ config }: TestFederation, identity: typeof IDENTITY, n
   const made = openedOnce.get(name) ?? buildClaim({ config, identity, contact: '+41 44 555 01 01', now }, systemRng);
   openedOnce.set(name, made);
   return made;
+}
+
+/** The key to which the shares of every {@link releaseRequestOf} are sealed. */
+export const releaseKemKey = () => kemKeyPairFromSeed(digestOf('release'));
+
+/** A release request as a client makes it in suite 2, with the X-Wing key that it binds. */
+export function releaseRequestOf(...[wanted, ...rest]: Parameters<typeof buildReleaseRequest>) {
+  const kem = buildKemOffer(releaseKemKey(), systemRng);
+  return { ...buildReleaseRequest({ ...wanted, kem }, ...rest), kem };
 }
 
 /** The claim key that the memorable information gives, out of the parcels of all guardians. */

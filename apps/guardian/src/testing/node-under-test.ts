@@ -10,6 +10,7 @@ import { type Rng, SecretBytes, sha256, systemRng, utf8 } from '@wardkeep/crypto
 import { guardianAt, type TestFederation } from '@wardkeep/testing';
 import express from 'express';
 import { pino } from 'pino';
+import { KemKeyRepository } from '../modules/membership/kem-key.repository.js';
 import { MembershipModule } from '../modules/membership/membership.module.js';
 import { PeerStatusService } from '../modules/peers/peer-status.service.js';
 import { ReadinessGuardService } from '../modules/peers/readiness-guard.service.js';
@@ -68,9 +69,15 @@ class PlayedKeys implements Rng {
   }
 
   async keep(db: Database, keystore: Keystore, federation: TestFederation): Promise<void> {
-    const { signing, sealing } = guardianAt(federation, OWN_INDEX);
-    this.#seeds.push(signing.seed().reveal(), sealing.seed().reveal());
-    await db.write((tx) => keystore.createEpochKeys(tx, federation.config.epoch, federation.now));
+    const { signing, sealing, kem, reshareKem } = guardianAt(federation, OWN_INDEX);
+    const seedOf = (pair: { seed(): SecretBytes }): Uint8Array => pair.seed().reveal();
+    const storageKey = systemRng.bytes(32);
+    // In the order of `createEpochKeys`. A test card has one X25519 key for sealing and for the reshare.
+    this.#seeds.push(...[signing, sealing, sealing].map(seedOf), storageKey, ...[kem, reshareKem].map(seedOf));
+    await db.write(async (tx) => {
+      await keystore.createEpochKeys(tx, federation.config.epoch, federation.now);
+      for (const { kemKeys } of federation.guardians) await new KemKeyRepository(db).save(tx, kemKeys);
+    });
     await keystore.refresh();
   }
 }

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
-import { buildFederation, inMemoryNodes, problem, type Fault, type InMemoryNodes } from '@wardkeep/testing';
+import { buildFederation, inMemoryNodes, refusal, type Fault, type InMemoryNodes } from '@wardkeep/testing';
 import { checkUp } from './check-up.js';
 import { memoryStore, type ClientContext, type DeviceStore } from '../core/index.js';
 import { enrol } from '../owner/enrol.js';
@@ -27,7 +27,7 @@ describe('when a check-up looks for claims', () => {
     const urls = federation.guardians.slice(0, count).map(({ url }) => url);
     return async (sent, next) => {
       const isRefused = sent.path === '/v1/owner/check-up' && urls.some((url) => sent.url.startsWith(url));
-      return isRefused ? problem(409, code) : next(sent);
+      return isRefused ? refusal(federation, sent, 409, code) : next(sent);
     };
   };
   const daysAhead = (days: number, ...faults: readonly Fault[]): ClientContext => {

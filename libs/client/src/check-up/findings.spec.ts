@@ -85,11 +85,10 @@ describe('when guardians report a death notice', () => {
   });
 });
 
-it('counts neither an older guardian nor one with another policy as able or unable to send warnings', () => {
+it('counts a guardian with another policy as neither able nor unable to send warnings', () => {
   const answers = new Map([
     [1, { statements: ['policy 2'], warnsByMail: ['mine'] }],
     [2, { statements: ['policy 2'], warnsByMail: ['another'] }],
-    [3, { statements: ['policy 2'] }],
     [4, { statements: ['policy 3'], warnsByMail: ['mine'] }],
   ]);
   const backup = { backupId: 'mine' as BackupId, policy: 'policy 2' };

@@ -1,12 +1,16 @@
 import { describe, expect, it } from '@jest/globals';
-import { decodeFrame, encodeBodyWhole, FRAME_TYPE } from '@wardkeep/protocol/internal';
-import { drop, problem, scriptedTransport, withFaults, type NodeScript } from '@wardkeep/testing';
+import { generateSigningKeyPair, systemRng } from '@wardkeep/crypto/internal';
+import { decodeFrame, encodeBodyWhole, FRAME_TYPE, publicKeyText, signResponse } from '@wardkeep/protocol/internal';
+import { drop, problem, scriptedTransport, signedBy, withFaults, type NodeScript } from '@wardkeep/testing';
 import { GuardianApi } from './guardian-api.js';
 import { fetchTransport } from './transport.js';
 
 const A = 'https://a.example';
 const B = 'https://b.example';
-const apiTo = (script: NodeScript) => new GuardianApi(1, [A], scriptedTransport([[A, script]]));
+const key = generateSigningKeyPair(systemRng);
+const signer = { key: publicKeyText(key), rng: systemRng };
+const apiTo = (script: NodeScript) =>
+  new GuardianApi(1, [A], scriptedTransport([[A, signedBy(key, script)]]), null, signer);
 const nonce = 'A'.repeat(43);
 
 describe('when a guardian responds', () => {
@@ -22,6 +26,12 @@ describe('when a guardian responds', () => {
     });
     await expect(refused).rejects.toThrowCode('ATTEMPT_TAKEN', 'RefusedError');
     await expect(refused).rejects.toMatchObject({ index: 1, status: 409, extras: { ticket: 'its last' } });
+  });
+
+  it('sends nothing that needs a signed response to a node whose key it does not know', async () => {
+    const nodes = scriptedTransport();
+    await expect(new GuardianApi(1, [A], nodes).carry({ statements: ['{}'] })).rejects.toThrow('signing key');
+    expect(nodes.requests).toEqual([]);
   });
 
   it.each([429, 500, 503])('throws UnreachableError on status %d', async (status) => {
@@ -67,7 +77,15 @@ describe('when a guardian has several URLs', () => {
 
 describe('when the transport is fetch', () => {
   const through = (respond: (init: RequestInit) => Promise<Response>) =>
-    new GuardianApi(1, [A], fetchTransport(((_url: string, init: RequestInit) => respond(init)) as typeof fetch));
+    new GuardianApi(
+      1,
+      [A],
+      fetchTransport(((_url: string, init: RequestInit) => respond(init)) as typeof fetch),
+      null,
+      signer,
+    );
+  const signedRelease = (init: RequestInit, body: object): object =>
+    signResponse({ path: '/v1/releases', body: JSON.parse(init.body as string) as object }, { status: 200, body }, key);
 
   it('sends JSON without cookies or redirects', async () => {
     let seen: RequestInit = {};
@@ -88,15 +106,16 @@ describe('when the transport is fetch', () => {
     let seen: RequestInit = {};
     const api = through(async (init) => {
       seen = init;
-      const { type, bytes } = encodeBodyWhole({ release: '{}', sealed: 'AAAA', payload });
+      if (init.body instanceof Blob) return Response.json({});
+      const { type, bytes } = encodeBodyWhole(signedRelease(init, { release: '{}', sealed: 'AAAA', payload }));
       return new Response(bytes, { headers: { 'content-type': type } });
     });
     const statements = { manifest: '{}', epochPart: '{}', policy: '{}', policyParcels: [], parcel: 'AAAA' };
-    // The scripted response is that of a release.
-    await expect(api.stage({ ...statements, payload })).rejects.toMatchObject({ code: 'ANSWER_INVALID' });
+    // Only the release gets a signed response.
+    await expect(api.stage({ ...statements, payload })).rejects.toThrowCode('GUARDIAN_UNREACHABLE');
     expect(seen.headers).toMatchObject({ 'content-type': FRAME_TYPE });
     const sent = new Uint8Array(await new Response(seen.body).arrayBuffer());
-    expect(decodeFrame(sent)).toEqual({ ...statements, payload });
+    expect(decodeFrame(sent)).toEqual({ ...statements, payload, signResponse: expect.anything() });
     expect((await api.release({ request: '{}', withPayload: true })).payload).toEqual(payload);
   });
 
@@ -104,7 +123,7 @@ describe('when the transport is fetch', () => {
     ['a payload inside the JSON', { release: '{}', sealed: 'AAAA', payload: 'AAAA' }],
     ['a payload that is a list of numbers', { release: '{}', sealed: 'AAAA', payload: { 0: 1, length: 1 } }],
   ])('throws ANSWER_INVALID for %s', async (_, answer) => {
-    const api = through(async () => Response.json(answer));
+    const api = through(async (init) => Response.json(signedRelease(init, answer)));
     await expect(api.release({ request: '{}', withPayload: true })).rejects.toThrowCode('ANSWER_INVALID');
   });
 

@@ -37,7 +37,7 @@ describe.each(EPOCHS)('when statements are submitted in %s', (_name, build) => {
     const { ok } = await go(['{"first":1}', '{"last":1}']);
     expect(ok[0]).toEqual({ index: at(1), kind: 'ok', value: '{"last":1}' });
     const [sent] = nodes.requests.filter(({ path }) => path === '/v1/statements');
-    expect(sent?.body).toEqual({ statements: ['{"first":1}', '{"last":1}'] });
+    expect(sent?.body).toEqual({ statements: ['{"first":1}', '{"last":1}'], signResponse: expect.anything() });
   });
 
   it('counts a guardian that accepts the last statement, even if it rejects earlier ones', async () => {

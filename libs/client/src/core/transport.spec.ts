@@ -47,9 +47,9 @@ describe('when a large response arrives slowly', () => {
 
 describe('the default transport in a browser', () => {
   const { fetch } = globalThis;
-  beforeEach(() => void Object.assign(globalThis, { location: {} }));
+  beforeEach(() => void Object.assign(globalThis, { isSecureContext: true }));
   afterEach(() => {
-    Reflect.deleteProperty(globalThis, 'location');
+    Reflect.deleteProperty(globalThis, 'isSecureContext');
     Object.assign(globalThis, { fetch });
   });
 
@@ -67,24 +67,16 @@ describe('the default transport in a browser', () => {
   const post = (url: string, body: object = {}, transport = fetchTransport()) =>
     transport.send({ url, method: 'POST', path: '/', body, timeoutMs: 60_000 });
 
-  it.each([200, 400, 503])('sends a body once, as text/plain, if the status is %i', async (status) => {
+  it.each([200, 400, 415, 503])('sends a body once, as text/plain, if the status is %i', async (status) => {
     const seen = serve(() => status);
     expect(await post('https://current.example')).toMatchObject({ status });
     expect(seen).toMatchObject([{ type: 'text/plain' }]);
   });
 
-  it('repeats a request with its own type for an older node, and remembers only that node', async () => {
-    const seen = serve((type) => (type === 'text/plain' ? 415 : 200));
-    expect(await post('https://older.example/a', { payload: Uint8Array.of(65) })).toMatchObject({ status: 200 });
-    await post('https://older.example/b');
-    await post('https://other.example/b');
-    expect(seen).toMatchObject([
-      { type: 'text/plain', body: '{}\nA' },
-      { type: 'application/octet-stream', body: '{}\nA' },
-      { type: 'application/json', cache: 'default' },
-      { type: 'text/plain' },
-      { type: 'application/json' },
-    ]);
+  it('sends a frame as text/plain too', async () => {
+    const seen = serve(() => 200);
+    await post('https://current.example', { payload: Uint8Array.of(65) });
+    expect(seen).toMatchObject([{ type: 'text/plain', body: '{}\nA', cache: 'default' }]);
   });
 
   it('never caches a GET', async () => {

@@ -122,7 +122,12 @@ function versionTables(version: HeldVersion, index: number, epoch: number, isDam
   if (parcel === undefined) throw new RangeError(`guardian ${String(index)} holds nothing of it`);
   const tag = hmacSha256(deriveFromRoot(root, 'lookup').reveal(), parcel.lookupId);
   const parts = [...parcel.paths].map(([path, held]) => {
-    const sealed = sealAead(storageKey, encodeHeldParts(held), atRestAad(epoch, partsContext(id, path)), systemRng);
+    const sealed = sealAead(
+      storageKey,
+      encodeHeldParts(held),
+      atRestAad(epoch, partsContext(id, path, held.blindingPart !== undefined)),
+      systemRng,
+    );
     if (isDamaged) sealed[0]! ^= 1;
     return [id, path, epoch, sealed];
   });

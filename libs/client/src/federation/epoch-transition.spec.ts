@@ -8,6 +8,7 @@ import {
   dropResponse,
   inMemoryNodes,
   problem,
+  withBody,
   type Fault,
   type InMemoryNodes,
 } from '@wardkeep/testing';
@@ -107,7 +108,7 @@ describe('when a reshare happens during an enrolment', () => {
     const hide: Fault = async (sent, next) => {
       const answer = await next(sent);
       return sent.path === '/v1/owner/check-up'
-        ? { ...answer, body: { ...(answer.body as object), statements: [] } }
+        ? withBody(answer, { ...(answer.body as object), statements: [] })
         : answer;
     };
     expect(await checkUp(device(hide))).toMatchObject({ moved: { to: 2 }, backups: [{ healthy: 0 }] });

@@ -1,7 +1,7 @@
 import { beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { EMPTY_PLAN, parseEnvelopeOf, type BackupId } from '@wardkeep/protocol/internal';
-import { buildFederation, inMemoryNodes, type Fault, type InMemoryNodes } from '@wardkeep/testing';
+import { buildFederation, inMemoryNodes, withBody, type Fault, type InMemoryNodes } from '@wardkeep/testing';
 import { deviceOverview } from '../device/views.js';
 import { changeOwnerContact } from './change-owner-contact.js';
 import { confirmMail } from './confirm-mail.js';
@@ -40,7 +40,7 @@ describe('when an owner has given a mail address', () => {
     if (body.mailCode === undefined) return answer;
     if (result === 'down') throw new Error('nobody answers');
     if (result === 'sent') mailed.push(body.mailCode.code);
-    return { ...answer, body: { ...(answer.body as object), mailCode: result } };
+    return withBody(answer, { ...(answer.body as object), mailCode: result });
   };
   const setMail = (mail: string | null) => {
     const plan = { ...EMPTY_PLAN, owner: { ...EMPTY_PLAN.owner, mail } };

@@ -9,7 +9,7 @@ import {
   flip,
   inMemoryNodes,
   lie,
-  problem,
+  refusal,
   seededRng,
   withFaults,
   type Fault,
@@ -136,7 +136,7 @@ describe.each(EPOCHS)('when a device enrols in %s', (_name, build) => {
       async (sent, next) => {
         const { receipts = [] } = (sent.body ?? {}) as { receipts?: string[] };
         const isMeant = sent.path === '/v1/enrolments/stage' && sent.url.startsWith(urlOf(2));
-        return isMeant && !isShown(receipts) ? problem(409, 'OWNER_NOT_SHOWN') : next(sent);
+        return isMeant && !isShown(receipts) ? refusal(federation, sent, 409, 'OWNER_NOT_SHOWN') : next(sent);
       };
     const shown: number[] = [];
     const convinced = refusing((receipts) => {
@@ -191,7 +191,7 @@ describe.each(EPOCHS)('when a device enrols in %s', (_name, build) => {
     });
     it('throws the error code that all guardians return', async () => {
       const refuse: Fault = async (sent, next) =>
-        sent.path === '/v1/enrolments/stage' ? problem(403, 'INVITE_EXPIRED') : next(sent);
+        sent.path === '/v1/enrolments/stage' ? refusal(federation, sent, 403, 'INVITE_EXPIRED') : next(sent);
       await expect(enrol(device(refuse), request())).rejects.toMatchObject({
         name: 'RefusedError',
         code: 'INVITE_EXPIRED',

@@ -2,7 +2,7 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { EMPTY_PLAN, type BackupId } from '@wardkeep/protocol/internal';
-import { buildFederation, drop, type Fault, inMemoryNodes, problem } from '@wardkeep/testing';
+import { buildFederation, drop, inMemoryNodes, refusal, type Fault } from '@wardkeep/testing';
 import { deviceOverview } from '../device/views.js';
 import { deviceOf } from '../federation/epoch-transition.fixture.js';
 import { type ClientContext, memoryStore, readState } from '../core/index.js';
@@ -57,7 +57,7 @@ it('aborts the requests for that list when the caller cancels', async () => {
 
 it('finishes an enrolment that waited for a guardian in another epoch', async () => {
   const behind: Fault = async (sent, next) =>
-    sent.url.startsWith(federation.guardians[2]!.url) ? problem(409, 'EPOCH_OVER') : next(sent);
+    sent.url.startsWith(federation.guardians[2]!.url) ? refusal(federation, sent, 409, 'EPOCH_OVER') : next(sent);
   await expect(enrol(device(behind), request())).rejects.toMatchObject(TOO_FEW);
   expect(await statuses()).toEqual(['finished']);
 });

@@ -18,6 +18,7 @@ import {
   guardianAt,
   inMemoryNodes,
   problem,
+  withBody,
   type Fault,
   type InMemoryNodes,
   type ScriptedTransport,
@@ -49,14 +50,14 @@ const evidence = [{ mediaType: 'application/pdf', bytes: new Uint8Array(300), na
 const newcomerMails: Fault = async (sent, next) => {
   const answer = await next(sent);
   const isAsked = sent.url === `${NEWCOMER}${PUBLIC_API.checkUp.path}`;
-  return isAsked ? { ...answer, body: { ...(answer.body as object), mailCode: 'sent' } } : answer;
+  return isAsked ? withBody(answer, { ...(answer.body as object), mailCode: 'sent' }) : answer;
 };
 
 /** Before the first vote, a response about a claim holds nothing that reveals the epoch. */
 const undecided: Fault = async (sent, next) => {
   const answer = await next(sent);
   if (sent.path !== PUBLIC_API.queryClaim.path || answer.status !== 200) return answer;
-  return { ...answer, body: { ...(answer.body as object), status: 'open', votes: [], backups: [] } };
+  return withBody(answer, { ...(answer.body as object), status: 'open', votes: [], backups: [] });
 };
 
 /** Without a stored guess, `recallGuess` asks nobody. The guess is planted, because making one would update the device. */
@@ -177,7 +178,13 @@ const OWNER: readonly Row[] = [
   ['renew', 'commit', renewAsPreviewed, []],
   ['previewPolicyChange', 'checkUp', (device, backupId) => client.previewPolicyChange(device, stricter(backupId)), []],
   ['changePolicyChecked', 'carry', (device, backupId) => client.changePolicyChecked(device, stricter(backupId)), []],
-  ['rehearse', 'queryRehearsal', (device, backupId) => client.rehearse(device, { backupId, memorable: MEMORABLE }), []],
+  [
+    'rehearse',
+    'queryRehearsal',
+    (device, backupId) =>
+      expect(client.rehearse(device, { backupId, memorable: MEMORABLE })).rejects.toThrowCode('REHEARSAL_CONFLICT'),
+    [],
+  ],
 ];
 
 const CLAIMANT: readonly Row[] = [
@@ -292,8 +299,9 @@ describe.each([
     owner = (await store.load())!;
     await holding.move(REPLACED);
     rejectAsDeparted(holding.transport);
-    // In-memory nodes cannot evaluate a rehearsal, so they respond like an earlier release.
-    for (const script of holding.transport.nodes.values()) script.queryRehearsal ??= () => problem(404, 'NOT_FOUND');
+    // In-memory nodes cannot evaluate a rehearsal, so they refuse it.
+    for (const script of holding.transport.nodes.values())
+      script.queryRehearsal ??= () => problem(409, 'REHEARSAL_CONFLICT');
   });
 
   beforeAll(async () => {

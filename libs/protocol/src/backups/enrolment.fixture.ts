@@ -57,7 +57,7 @@ export function federationOf(n: number, name = 'Lighthouse'): Federation {
 }
 
 export function seatOf({ membership, seats }: Federation, index: number): EnrollingGuardian {
-  return { membership, index, sealingKey: seats.get(index)!.sealing };
+  return { membership, index, sealingKey: seats.get(index)!.sealing, kemKey: seats.get(index)!.kemKey };
 }
 
 export const OWNER = signingKeyPairFromSeed(sha256(utf8('owner')));

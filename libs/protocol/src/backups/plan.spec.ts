@@ -34,10 +34,17 @@ describe.each([FOUNDED, reshared(FOUNDED)])('an encrypted plan in epoch $epoch',
   const [one, two] = indexes as [number, number];
   const build = (plan: Plan | undefined = PLAN, changes: Partial<PolicyToSign> = {}) =>
     buildPolicy(
-      { membership, ownerKey: OWNER, backupId, policy: { number: 1, paths, plan, ...changes }, issuedAt: ISSUED_AT },
+      {
+        membership,
+        ownerKey: OWNER,
+        backupId,
+        suite: 'wardkeep-2',
+        policy: { number: 1, paths, plan, ...changes },
+        issuedAt: ISSUED_AT,
+      },
       seededRng('key'),
     );
-  const keyOf = (index: number) => config.guardians.find((guardian) => guardian.index === index)!.sealingKey;
+  const keyOf = (index: number) => config.guardians.find((guardian) => guardian.index === index)!.kemKey!;
 
   const sealedFor = ({ parcels }: Awaited<ReturnType<typeof build>>, index: number) =>
     parcels.find((parcel) => parcel.index === index)?.sealed;
@@ -46,7 +53,7 @@ describe.each([FOUNDED, reshared(FOUNDED)])('an encrypted plan in epoch $epoch',
     const built = await build();
     const { body } = built.policy;
     const open = (as: number, policy = body) =>
-      openPlanKey(policy, keyOf(one), seats.get(as)!.sealing, sealedFor(built, one));
+      openPlanKey(policy, keyOf(one), seats.get(as)!.kemKey, sealedFor(built, one));
     expect(readPlan(body, (await open(one))!)).toEqual(PLAN);
     expect(await open(two)).toBeNull();
     expect(await open(one, { ...body, number: 2 })).toBeNull();
@@ -55,7 +62,9 @@ describe.each([FOUNDED, reshared(FOUNDED)])('an encrypted plan in epoch $epoch',
   it('keeps international addresses, in a form that earlier releases accept', async () => {
     const withMail = (mail: string): Plan => ({ ...PLAN, informed: [{ ...PLAN.owner, name: 'José', mail }] });
     const { policy } = await build(withMail('josé@bücher.example'));
-    expect(await openOwnPlan(policy.body, planKeyOf(OWNER, backupId))).toEqual(withMail('josé@xn--bcher-kva.example'));
+    expect(await openOwnPlan(policy.body, planKeyOf(OWNER, backupId, 'wardkeep-2'))).toEqual(
+      withMail('josé@xn--bcher-kva.example'),
+    );
     expect(z.email().parse(toStoredMail('josé@example.org'))).toBe('am9zw6lAZXhhbXBsZS5vcmc@utf8.invalid');
     const forged = `${Buffer.from('a@example.org\r\nBcc: b').toString('base64url')}@utf8.invalid`;
     expect([forged, 'a@utf8.invalid'].map(fromStoredMail)).toEqual([forged, 'a@utf8.invalid']);
@@ -63,9 +72,9 @@ describe.each([FOUNDED, reshared(FOUNDED)])('an encrypted plan in epoch $epoch',
 
   it("opens only for its owner once the guardians' sealed keys are erased", async () => {
     const { policy } = await build();
-    expect(await openPlanKey(policy.body, keyOf(one), seats.get(one)!.sealing, undefined)).toBeNull();
-    expect(await openOwnPlan(policy.body, planKeyOf(OWNER, backupId))).toEqual(PLAN);
-    expect(await openOwnPlan(policy.body, planKeyOf(OWNER, 'another'))).toBeNull();
+    expect(await openPlanKey(policy.body, keyOf(one), seats.get(one)!.kemKey, undefined)).toBeNull();
+    expect(await openOwnPlan(policy.body, planKeyOf(OWNER, backupId, 'wardkeep-2'))).toEqual(PLAN);
+    expect(await openOwnPlan(policy.body, planKeyOf(OWNER, 'another', 'wardkeep-2'))).toBeNull();
   });
 
   it('opens for a guardian that joined later, with a copy of the plan key', async () => {
@@ -73,10 +82,10 @@ describe.each([FOUNDED, reshared(FOUNDED)])('an encrypted plan in epoch $epoch',
     const { policy } = built;
     const later = generateSealingKeyPair(seededRng('later'));
     const recipient = encodeBase64url(later.publicKey);
-    const key = (await openPlanKey(policy.body, keyOf(one), seats.get(one)!.sealing, sealedFor(built, one)))!;
+    const key = (await openPlanKey(policy.body, keyOf(one), seats.get(one)!.kemKey, sealedFor(built, one)))!;
     const copy = await copyPlanKey(policy, recipient, key);
     expect(readPlan(policy.body, (await openPlanKeyCopy(policy, later, copy))!)).toEqual(PLAN);
-    expect(await openPlanKeyCopy(policy, seats.get(two)!.sealing, copy)).toBeNull();
+    expect(await openPlanKeyCopy(policy, seats.get(two)!.kemKey, copy)).toBeNull();
     const { policy: other } = await build(PLAN, { number: 2 });
     expect(await openPlanKeyCopy(other, later, copy)).toBeNull();
   });

@@ -230,10 +230,10 @@ describe.each(settings)('when a guardian checks an enrolment in epoch $epoch', (
         federationId: config.federationId,
         epoch: config.epoch,
         sender: encodeBase64url(OWNER.publicKey),
-        recipient: config.guardians[1]!.sealingKey,
+        recipient: config.guardians[1]!.kemKey!,
         subject: sealed.manifest.id,
       };
-      const parcel = await openParcel(context, seats.get(seat)!.sealing, sealed.parcels.get(seat)!);
+      const parcel = await openParcel(context, seats.get(seat)!.kemKey, sealed.parcels.get(seat)!);
       const otherNonce = await sealParcel(context, { ...parcel, nonce: decodeBase64url(IDENTITY) });
       await expect(attempt({ parcel: otherNonce })).rejects.toMatchObject({ code: 'IDENTITY_MISMATCH' });
       const held = parcel.paths.get('recovery')!;

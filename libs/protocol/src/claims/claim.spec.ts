@@ -22,7 +22,7 @@ const buildIn = async ({ config }: Federation): Promise<BuiltClaim> =>
 const settings = await Promise.all(EPOCHS.map(async (each) => ({ ...each, built: await buildIn(each) })));
 
 describe.each(settings)('in epoch $epoch', ({ config, membership, seats, built }) => {
-  const sealingPairOf = (index: number) => seats.get(index)!.sealing;
+  const sealingPairOf = (index: number) => seats.get(index)!.kemKey;
   function contextOf(index: number) {
     return {
       federationId: config.federationId,
@@ -142,12 +142,12 @@ describe.each(settings)('in epoch $epoch', ({ config, membership, seats, built }
       expect(await codeOf(open(moved, parcelOf(1)))).toBe('CLAIM_INVALID');
     });
 
-    it('seals the longest details in under 3 KiB, and throws CLAIM_INVALID for bad field lengths', async () => {
+    it('seals the longest details in under 3 KiB beside the X-Wing part, and throws CLAIM_INVALID for bad field lengths', async () => {
       const long = '漢'.repeat(200);
       const identity = { surname: long, givenNames: long, dateOfBirth: '1990-01-01' };
       const details = { identity, nonce: encodeBase64url(new Uint8Array(32)), contact: long };
       const sealed = await sealClaimParcel(contextOf(1), details);
-      expect(decodeBase64url(sealed).length).toBeLessThan(3 * 1024);
+      expect(decodeBase64url(sealed).length).toBeLessThan(3 * 1024 + 1088);
       expect(await openClaimParcel(contextOf(1), sealingPairOf(1), sealed)).toEqual(details);
       for (const change of [
         { nonce: 'short' },

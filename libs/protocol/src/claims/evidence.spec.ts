@@ -61,7 +61,7 @@ describe.each(EPOCHS)('an evidence list in epoch $epoch', ({ config, membership,
     buildEvidenceList({ config, claimId: CLAIM_ID, sessionKey: SESSION, documents, now: NOW });
   const expected = { membership, sessionKey };
   const contextOf = (index: number) => {
-    const recipient = encodeBase64url(seats.get(index)!.sealing.publicKey);
+    const recipient = encodeBase64url(seats.get(index)!.kemKey.publicKey);
     return { federationId: config.federationId, epoch: config.epoch, sessionKey, recipient, claimId: CLAIM_ID };
   };
 
@@ -70,7 +70,7 @@ describe.each(EPOCHS)('an evidence list in epoch $epoch', ({ config, membership,
     const { body } = verifyEvidenceList(parseEnvelopeOf(evidence.text, 'evidence'), parcels, expected);
     expect(body.items).toEqual([document.item]);
     for (const { index, sealed } of parcels) {
-      const [opened] = await openEvidenceKeys(contextOf(index), seats.get(index)!.sealing, sealed);
+      const [opened] = await openEvidenceKeys(contextOf(index), seats.get(index)!.kemKey, sealed);
       expect(openEvidence(document.ciphertext, opened!.key)).toEqual(bytes);
     }
   });
@@ -100,7 +100,7 @@ describe.each(EPOCHS)('an evidence list in epoch $epoch', ({ config, membership,
   it('throws CLAIM_INVALID for keys that are altered, malformed, or for another guardian or claim', async () => {
     const { parcels } = await build();
     const [{ sealed, index }, second] = parcels as [(typeof parcels)[0], (typeof parcels)[0]];
-    const pair = seats.get(index)!.sealing;
+    const pair = seats.get(index)!.kemKey;
     const open = (text: string, context = contextOf(index)) => codeOf(() => openEvidenceKeys(context, pair, text));
     expect(await open(sealed)).toBe('none');
     expect(await open(second.sealed)).toBe('CLAIM_INVALID');

@@ -91,7 +91,7 @@ describe('when a claimant opens a backup', () => {
       expect(bundle.secrets).toHaveLength(1);
       expect(bundle.secrets[0]!.label).toBe('wallet');
       expect(fromUtf8(bundle.secrets[0]!.bytes.reveal())).toBe(SEED_PHRASE);
-      expect(bundle.planKey.equals(planKeyOf(OWNER, sealed.manifest.body.header.backupId))).toBe(true);
+      expect(bundle.planKey.equals(planKeyOf(OWNER, sealed.manifest.body.header.backupId, 'wardkeep-2'))).toBe(true);
     }
   });
   it('derives the claim key and manifest MAC key only from the correct guess', async () => {

@@ -2,6 +2,7 @@
 import {
   cryptoReady,
   encodeBase64url,
+  kemKeyPairFromSeed,
   memoize,
   sealingKeyPairFromSeed,
   sha256,
@@ -12,6 +13,7 @@ import {
 } from '@wardkeep/crypto/internal';
 import { verifyCommitCertificate } from './commit-certificate.js';
 import { assembleInstance } from './instances.js';
+import { kemDigestOf, withKemKeys, type KemKeys } from './kem-keys.js';
 import { Membership, membershipOf } from './membership.js';
 import { parseEnvelope, signStatement } from '../statements/envelope.js';
 import type { Body } from '../statements/registry.js';
@@ -20,6 +22,7 @@ import { cosignConfig } from './config-signatures.js';
 import { verifyFoundingConfig, type ProposedConfig, type SealedConfig } from './config.js';
 import { proposeConfig, requireSignatureCapacity, type FederationProposal } from './propose-config.js';
 import { verifySuccessorConfig } from './successor-config.js';
+import { suiteOf } from './suite.js';
 
 await cryptoReady();
 
@@ -29,14 +32,19 @@ export interface TestMember {
   readonly key: SigningKey;
   readonly publicKey: string;
   readonly sealing: SealingKeyPair;
+  readonly kemKey: SealingKeyPair;
+  readonly keys: KemKeys;
   readonly card: GuardianCard;
 }
 
 export const ISSUED_AT = 1_760_000_000_000;
+/** The longest version that fits a card beside the digest of its X-Wing keys. */
+export const CARD_VERSION = '0.20.10';
 
 const seedOf = (name: string, epoch: number): string => (epoch === 1 ? name : `${name} in epoch ${String(epoch)}`);
 /** Made once: properties sign hundreds of statements with the same few keys. */
 const signingKeyFrom = memoize((text) => signingKeyPairFromSeed(sha256(utf8(text))), 1000);
+const kemKeyFrom = memoize((text) => kemKeyPairFromSeed(sha256(utf8(text))), 1000);
 const signingKeyOf = (name: string, epoch: number): SigningKey => signingKeyFrom(`signing ${seedOf(name, epoch)}`);
 
 /** A member whose keys follow from its name, so that every run sees the same bytes. */
@@ -44,6 +52,9 @@ export function memberOf(name: string, contact = `${name.toLowerCase()}@example.
   const key = signingKeyOf(name, epoch);
   const sealing = sealingKeyPairFromSeed(sha256(utf8(`sealing ${seedOf(name, epoch)}`)));
   const publicKey = encodeBase64url(key.publicKey);
+  const kemKey = kemKeyFrom(`sealing ${publicKey}`);
+  const reshare = encodeBase64url(kemKeyFrom(`reshare ${publicKey}`).publicKey);
+  const keys = { sealing: encodeBase64url(kemKey.publicKey), reshare };
   const body = {
     type: 'guardian-card',
     version: 1,
@@ -55,14 +66,23 @@ export function memberOf(name: string, contact = `${name.toLowerCase()}@example.
     sealingKey: encodeBase64url(sealing.publicKey),
     ...(epoch === 1 ? {} : { reshareKey: encodeBase64url(sealing.publicKey) }),
     contact,
-    softwareVersion: '0.1.0',
+    softwareVersion: `${CARD_VERSION}+${kemDigestOf(keys)}`,
     protocolVersion: 1,
   };
   const { text } = signStatement(body as unknown as Body<'guardian-card'>, key);
-  return { name, key, publicKey, sealing, card: verifyCard(text) };
+  return { name, key, publicKey, sealing, kemKey, keys, card: verifyCard(text) };
+}
+
+/** The same member with a card that names other X-Wing keys, or with null none, so that it offers only suite 1. */
+export function offering(member: TestMember, keys: KemKeys | null): TestMember {
+  const softwareVersion = keys === null ? CARD_VERSION : `${CARD_VERSION}+${kemDigestOf(keys)}`;
+  const { text } = signStatement<'guardian-card'>({ ...member.card.body, softwareVersion }, member.key);
+  return { ...member, keys: keys ?? member.keys, card: verifyCard(text) };
 }
 
 export const MEMBERS = ['Ada', 'Bo', 'Cy', 'Di', 'Eve'].map((name) => memberOf(name));
+/** For federations and backups that were stored with suite 1. */
+export const SUITE_1_MEMBERS = MEMBERS.map((member) => offering(member, null));
 
 /** A proposal of the first `n` members with default thresholds. */
 export function proposalOf(n = 3, changes: Partial<FederationProposal> = {}): FederationProposal {
@@ -102,6 +122,7 @@ export type Seats = ReadonlyMap<number, TestMember>;
 /** A federation of the specs in one epoch, with the keys of all its guardians. */
 export interface Federation {
   readonly epoch: number;
+  /** With the guardians' X-Wing keys, so that whatever is sealed with it has the config's suite. */
   readonly membership: Membership;
   readonly config: SealedConfig;
   readonly seats: Seats;
@@ -109,7 +130,11 @@ export interface Federation {
   readonly indexes: readonly number[];
 }
 
-const toFederation = (membership: Membership, seats: Seats): Federation => {
+const toFederation = (verified: Membership, seats: Seats): Federation => {
+  const membership = withKemKeys(
+    verified,
+    [...seats.values()].map(({ keys }) => keys),
+  );
   const { current: config } = membership;
   return { epoch: config.epoch, membership, config, seats, indexes: [...seats.keys()] };
 };
@@ -122,7 +147,7 @@ export function foundedFederation(n = 5, changes: Partial<FederationProposal> = 
 
 const NEWCOMERS = ['Fay', 'Gus', 'Hal', 'Ida', 'Jo', 'Kit'];
 
-/** The members by index after a reshare, with new keys. By default one leaves and two join; no index is reused. */
+/** The members by index after a reshare, with new keys of the same suite. By default one leaves and two join; no index is reused. */
 export function successorMembers(
   { seats, indexes, membership, epoch: before }: Federation,
   epoch = before + 1,
@@ -133,9 +158,12 @@ export function successorMembers(
 ): Seats {
   const stay = [...seats].filter(([index]) => !leaving.includes(index));
   const free = Math.max(...membership.chain.flatMap(({ config }) => config.guardians.map(({ index }) => index))) + 1;
-  const come = joining.map((name, at) => [free + at, memberOf(name, undefined, epoch)] as const);
+  const isSuite1 = suiteOf(membership.current) === 'wardkeep-1';
+  const nextOf = (name: string, contact?: string): TestMember =>
+    isSuite1 ? offering(memberOf(name, contact, epoch), null) : memberOf(name, contact, epoch);
+  const come = joining.map((name, at) => [free + at, nextOf(name)] as const);
   return new Map([
-    ...stay.map(([index, { name, card }]) => [index, memberOf(name, card.body.contact, epoch)] as const),
+    ...stay.map(([index, { name, card }]) => [index, nextOf(name, card.body.contact)] as const),
     ...come,
   ]);
 }

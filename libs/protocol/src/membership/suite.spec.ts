@@ -5,7 +5,7 @@ import { buildPolicy, planKeyOf } from '../backups/build-policy.js';
 import { backupOf, OWNER, requestOf, signAgain } from '../backups/enrolment.fixture.js';
 import { EMPTY_PLAN, openOwnPlan } from '../backups/plan.js';
 import { sealBackup } from '../backups/seal-backup.js';
-import { verifyEnrolment, type EnrolmentRequest } from '../backups/verify-enrolment.js';
+import { type EnrolmentRequest, verifyEnrolment } from '../backups/verify-enrolment.js';
 import { verifyEpochPart } from '../backups/verify-epoch-part.js';
 import { verifyManifest } from '../backups/verify-manifest.js';
 import { buildKemOffer, requestNonce, verifyKemOffer } from '../claims/session-kem.js';
@@ -13,61 +13,68 @@ import { sealToEach } from '../encryption/attached-parcels.js';
 import { sealTo } from '../encryption/hpke-seal.js';
 import { sealParcel } from '../encryption/parcel.js';
 import { LIMITS } from '../limits.js';
-import { upgraded } from './kem-keys.fixture.js';
 import { withKemKeys } from './kem-keys.js';
 import {
+  type Federation,
   foundedFederation,
   memberOf,
   MEMBERS,
+  offering,
   reshared,
+  sealedConfig,
   successorMembers,
   successorText,
-  type Federation,
+  SUITE_1_MEMBERS,
 } from './members.fixture.js';
+import { membershipOf } from './membership.js';
 import { verifySuccessorConfig } from './successor-config.js';
 import { cardVersionOf, suiteOf, suiteOfManifest } from './suite.js';
 
 const coded = (code: string) => expect.objectContaining({ code });
-const members = MEMBERS.slice(0, 3).map((member) => upgraded(member));
+const members = MEMBERS.slice(0, 3);
 const keys = members.map((member) => member.keys);
 const federation = foundedFederation(3, {}, members);
-const membership = withKemKeys(federation.membership, keys);
+const { membership } = federation;
+const withoutKeys = membershipOf(sealedConfig(3));
 const UNUSABLE = encodeBase64url(new Uint8Array(1216));
 const nextSeats = (from: Federation, except?: number) =>
   new Map(
-    [...successorMembers(from, 2, [], [])].map(([index, each]) => [index, index === except ? each : upgraded(each)]),
+    [...successorMembers(from, 2, [], [])].map(([index, each]) => [
+      index,
+      offering(each, index === except ? null : each.keys),
+    ]),
   );
 
 describe("a config's suite", () => {
   it('is 2 only if every card offers it', () => {
     expect(suiteOf(federation.config)).toBe('wardkeep-2');
-    expect(suiteOf(foundedFederation(3, {}, [...members.slice(0, 2), MEMBERS[2]!]).config)).toBe('wardkeep-1');
+    expect(suiteOf(foundedFederation(3, {}, [...members.slice(0, 2), SUITE_1_MEMBERS[2]!]).config)).toBe('wardkeep-1');
   });
 
   it('rises in a reshare, and never falls', () => {
-    const old = foundedFederation(3);
+    const old = foundedFederation(3, {}, SUITE_1_MEMBERS);
     expect(suiteOf(reshared(old, 2, nextSeats(old)).config)).toBe('wardkeep-2');
     expect(() => reshared(federation, 2, nextSeats(federation, 2))).toThrow(/upgrade the node of Bo/);
   });
 
   it("leaves the card's version readable", () => {
     const { card } = members[0]!;
-    expect(cardVersionOf(card)).toBe('0.10.10');
+    expect(cardVersionOf(card)).toBe('0.20.10');
   });
 });
 
 describe("guardians' X-Wing keys", () => {
   it('are matched to the cards in any order', () => {
-    const { current } = withKemKeys(federation.membership, keys.toReversed());
+    const { current } = withKemKeys(withoutKeys, keys.toReversed());
     expect(current.guardians.map(({ kemKey }) => kemKey)).toEqual(keys.map(({ sealing }) => sealing));
   });
 
   it.each(['sealing', 'reshare'] as const)('are rejected if a %s key is replaced or unusable', (kind) => {
     const replaced = keys.with(0, { ...keys[0]!, [kind]: keys[1]![kind] });
-    expect(() => withKemKeys(federation.membership, replaced)).toThrow(coded('CARD_INVALID'));
-    const bad = upgraded(MEMBERS[0]!, { [kind]: UNUSABLE });
-    const founded = foundedFederation(3, {}, members.with(0, bad));
-    expect(() => withKemKeys(founded.membership, [...keys, bad.keys])).toThrow(/keys of Ada are invalid/);
+    expect(() => withKemKeys(withoutKeys, replaced)).toThrow(coded('CARD_INVALID'));
+    const bad = offering(MEMBERS[0]!, { ...keys[0]!, [kind]: UNUSABLE });
+    const founded = membershipOf(sealedConfig(3, {}, members.with(0, bad)));
+    expect(() => withKemKeys(founded, [...keys, bad.keys])).toThrow(/keys of Ada are invalid/);
   });
 });
 
@@ -79,9 +86,9 @@ describe('an enrolment in a suite 2 federation', () => {
   const verify = (request: EnrolmentRequest) => verifyEnrolment(request, { membership, index: 1, sealingKey, kemKey });
   const { backupId, ownerKey } = sealed.manifest.body.header;
 
-  it('has suite 1 and no blinding if a released program makes it', async () => {
+  it('has suite 1 and no blinding if it is sealed without the X-Wing keys', async () => {
     const found = [];
-    for (const each of [await sealBackup(backupOf(federation, { policy }), rng), sealed]) {
+    for (const each of [await sealBackup(backupOf(federation, { membership: withoutKeys, policy }), rng), sealed]) {
       const { parcel } = await verify(requestOf(each, 1));
       found.push([suiteOfManifest(each.manifest.text), 'blindingPart' in parcel.paths.get('recovery')!]);
     }
@@ -117,8 +124,8 @@ describe('an enrolment in a suite 2 federation', () => {
 });
 
 describe('a suite 1 federation', () => {
-  it('rejects a suite 2 backup, which its released nodes could not reshare', () => {
-    const old = foundedFederation(3);
+  it('rejects a suite 2 backup', () => {
+    const old = foundedFederation(3, {}, SUITE_1_MEMBERS);
     const { federationId, id: configId } = old.config;
     const manifest = verifyManifest(signAgain(sealed.manifest, OWNER, { federationId }), { federationId });
     const part = signAgain(sealed.epochPart, OWNER, { federationId, configId, manifestId: manifest.id });
@@ -144,7 +151,7 @@ describe("a claimant's X-Wing key", () => {
 });
 
 describe('fifty guardians with suite 2', () => {
-  const fifty = Array.from({ length: 50 }, (_, at) => upgraded(memberOf(`Guardian number ${at + 1}`)));
+  const fifty = Array.from({ length: 50 }, (_, at) => memberOf(`Guardian number ${at + 1}`));
   const large = foundedFederation(50, {}, fifty);
 
   it('fit a successor with 100 signatures into one statement', () => {

@@ -43,11 +43,15 @@ const read = (changed: MembershipRecord, expected = federationId) => codeOf(() =
 /** Flips a bit in the last signature of a text. */
 const withBadSignature = (text: string): string => flipBitOf(text, JSON.parse(text).signatures.at(-1).signature);
 
+/** A record does not carry the guardians' X-Wing keys. */
+const withoutKemKeys = (membership: object): unknown =>
+  JSON.parse(JSON.stringify(membership, (name, value: unknown) => (name === 'kemKey' ? undefined : value)));
+
 describe('when a membership record is verified', () => {
   it('round-trips through JSON', () => {
     const parsed = membershipRecord.parse(JSON.parse(JSON.stringify(record)));
     const membership = verifyMembership(parsed, federationId);
-    expect(membership).toEqual(federation.membership);
+    expect(withoutKemKeys(membership)).toEqual(withoutKemKeys(federation.membership));
     expect(toMembershipRecord(membership)).toEqual(record);
     expect([membership.name, membership.current.id]).toEqual(['Harbour', federation.config.id]);
     expect([membership.generationOf(1, 1), membership.generationOf(2, 6), membership.generationOf(2, 1)]).toEqual([

@@ -15,26 +15,16 @@ import {
   verifyPart,
 } from '@wardkeep/crypto/internal';
 import { combineReleaseParts } from '../encryption/parcel.js';
-import { upgraded } from '../membership/kem-keys.fixture.js';
-import { withKemKeys } from '../membership/kem-keys.js';
-import { foundedFederation, MEMBERS } from '../membership/members.fixture.js';
+import { membershipOf } from '../membership/membership.js';
+import { foundedFederation, sealedConfig } from '../membership/members.fixture.js';
 import { readAnswer, verifyDealing } from './check-dealing.js';
 import { answerComplaint, rootOfDealing } from './deal.js';
 import { heldBackup, reshareOf } from './reshare.fixture.js';
 import { openAnswer, sealAnswer } from './sealed-answer.js';
 
-const members = MEMBERS.slice(0, 3).map((member) => upgraded(member));
-const federation = foundedFederation(3, {}, members);
-const membership = withKemKeys(
-  federation.membership,
-  members.map(({ keys }) => keys),
-);
-const plain = await heldBackup(federation, 'suite 1');
-const blinded = await heldBackup(
-  { ...federation, membership },
-  'suite 2',
-  members.map(({ kemKey }) => kemKey),
-);
+const federation = foundedFederation(3);
+const plain = await heldBackup({ ...federation, membership: membershipOf(sealedConfig(3)) }, 'suite 1');
+const blinded = await heldBackup(federation, 'suite 2');
 const [plainId, blindedId] = [plain.known.manifest.id, blinded.known.manifest.id];
 const made = reshareOf(federation, [plain, blinded], { threshold: 2 });
 const dealt = await made.deal(1);

@@ -6,15 +6,13 @@ import {
   SecretBytes,
   sha256,
   utf8,
-  type SealingKeyPair,
 } from '@wardkeep/crypto/internal';
 import { newOrigin } from '../backups/backup-id.js';
-import { backupOf, federationOf, OWNER, seatOf, seededRng, type Federation } from '../backups/enrolment.fixture.js';
+import { backupOf, federationOf, OWNER, seededRng, type Federation } from '../backups/enrolment.fixture.js';
 import { openParcel, type Parcel } from '../encryption/parcel.js';
 import { sealBackup } from '../backups/seal-backup.js';
 import { verifyEpochPart } from '../backups/verify-epoch-part.js';
 import { verifyManifest } from '../backups/verify-manifest.js';
-import { upgraded } from '../membership/kem-keys.fixture.js';
 import { suiteOf } from '../membership/suite.js';
 import { successorMembers, successorText } from '../membership/members.fixture.js';
 import { verifySuccessorConfig } from '../membership/successor-config.js';
@@ -32,11 +30,7 @@ export interface HeldBackup {
 }
 
 /** Seals a backup with both paths, and opens the parcels of all guardians. */
-export async function heldBackup(
-  federation: Federation,
-  name: string,
-  kemKeys: readonly SealingKeyPair[] = [],
-): Promise<HeldBackup> {
+export async function heldBackup(federation: Federation, name: string): Promise<HeldBackup> {
   const { membership, config, indexes } = federation;
   const paths = {
     recovery: { unlock: 'memorable', memorable: normalizeMemorable(`of ${name}`) },
@@ -48,10 +42,10 @@ export async function heldBackup(
   const { federationId, epoch } = config;
   const manifest = verifyManifest(sealed.manifest.text, { federationId });
   const opened = indexes.map(async (index) => {
-    const { sealingKey } = seatOf(federation, index);
+    const { sealing: sealingKey, kemKey } = federation.seats.get(index)!;
     const recipient = encodeBase64url(sealingKey.publicKey);
     const context = { federationId, epoch, sender: ownerKey, recipient, subject: manifest.id };
-    return [index, await openParcel(context, [sealingKey, ...kemKeys], sealed.parcels.get(index)!)] as const;
+    return [index, await openParcel(context, [sealingKey, kemKey], sealed.parcels.get(index)!)] as const;
   });
   const epochPart = verifyEpochPart(sealed.epochPart.text, manifest, membership);
   return { known: { manifest, epochPart }, parcels: new Map(await Promise.all(opened)) };
@@ -72,10 +66,7 @@ export function reshareOf(before: Federation, backups: readonly HeldBackup[], ch
   const { leaving = [], joining = [], threshold, name = 'reshare' } = choices;
   const epoch = before.epoch + 1;
   const isSuite2 = suiteOf(before.config) === 'wardkeep-2';
-  const members = successorMembers(before, epoch, leaving, joining);
-  const seats: typeof members = isSuite2
-    ? new Map([...members].map(([index, each]) => [index, upgraded(each)]))
-    : members;
+  const seats = successorMembers(before, epoch, leaving, joining);
   const generate = isSuite2 ? generateKemKeyPair : generateSealingKeyPair;
   const body = { recoverThreshold: threshold, approvalThreshold: threshold };
   const successor = verifySuccessorConfig(successorText(before, seats, epoch, { body }), before.membership);

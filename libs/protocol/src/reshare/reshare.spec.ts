@@ -7,8 +7,10 @@ import {
   leafHash,
   multiplyBase,
   sha256,
-  type ScalarBytes,
+  commitScalar,
 } from '@wardkeep/crypto/internal';
+import { combineReleaseParts, type HeldParts } from '../encryption/parcel.js';
+import type { PathHeader } from '../statements/backups.js';
 import { combineEncryptedKey } from '../encryption/open-backup.js';
 import { requireParts } from '../backups/verify-enrolment.js';
 import { encodeCertifiedPart, epochPartBytes, verifyEpochPart } from '../backups/verify-epoch-part.js';
@@ -37,9 +39,17 @@ const CASES: readonly (readonly [string, number, readonly number[], ReshareChoic
   ['8-of-15 to 8-of-15, the same guardians', 15, [1, 2, 4, 7, 8, 11, 14, 15], { threshold: 8 }],
 ];
 
-/** Whether the shares combine to the secret of a public key. */
-const yieldKey = (parts: ReadonlyMap<number, ScalarBytes>, key: string): boolean =>
-  encodeBase64url(multiplyBase(combineParts([...parts].map(([index, part]) => ({ index, part }))))) === key;
+type Shares = readonly ({ readonly index: number } & HeldParts)[];
+
+/** Whether the shares combine to the k, and to the s, of a path. */
+function yieldKeys(shares: Shares, { oprfKey, releaseKey }: PathHeader): boolean[] {
+  const k = combineParts(shares.map(({ index, oprfPart }) => ({ index, part: oprfPart })));
+  const { releasePart, blindingPart } = combineReleaseParts(shares);
+  return [
+    encodeBase64url(multiplyBase(k)) === oprfKey,
+    encodeBase64url(commitScalar(releasePart, blindingPart)) === releaseKey,
+  ];
+}
 
 beforeAll(cryptoReady);
 
@@ -48,8 +58,8 @@ describe.each(CASES)('a reshare from %s', (_, n, dealers, choices) => {
   let held: readonly HeldBackup[];
   let made: ReturnType<typeof reshareOf>;
   let after: ReadonlyMap<number, readonly PreparedBackup[]>;
-  const partsOf = (at: number, path: Path, kind: 'oprfPart' | 'releasePart', indexes: readonly number[]) =>
-    new Map(indexes.map((index) => [index, after.get(index)![at]!.parcel.paths.get(path)![kind]] as const));
+  const partsOf = (at: number, path: Path, indexes: readonly number[]): Shares =>
+    indexes.map((index) => ({ index, ...after.get(index)![at]!.parcel.paths.get(path)! }));
 
   beforeAll(async () => {
     held = [await heldBackup(before, 'a'), await heldBackup(before, 'b')];
@@ -64,12 +74,9 @@ describe.each(CASES)('a reshare from %s', (_, n, dealers, choices) => {
     for (const [at, { known }] of held.entries()) {
       const { header, encryptedKeyDigests } = known.manifest.body;
       for (const path of PATHS) {
-        const { oprfKey, releaseKey } = header.paths[path]!;
         for (const some of chosen) {
-          expect(yieldKey(partsOf(at, path, 'oprfPart', some), oprfKey)).toBe(true);
-          expect(yieldKey(partsOf(at, path, 'releasePart', some), releaseKey)).toBe(true);
-          expect(yieldKey(partsOf(at, path, 'oprfPart', some.slice(1)), oprfKey)).toBe(false);
-          expect(yieldKey(partsOf(at, path, 'releasePart', some.slice(1)), releaseKey)).toBe(false);
+          expect(yieldKeys(partsOf(at, path, some), header.paths[path]!)).toEqual([true, true]);
+          expect(yieldKeys(partsOf(at, path, some.slice(1)), header.paths[path]!)).toEqual([false, false]);
           const shards = some.map((index) => after.get(index)![at]!.parcel.paths.get(path)!.shard.reveal());
           const encryptedKey = await combineEncryptedKey(shards, encryptedKeyDigests[path]!);
           expect(encodeBase64url(sha256(encryptedKey))).toBe(encryptedKeyDigests[path]);
@@ -88,10 +95,8 @@ describe.each(CASES)('a reshare from %s', (_, n, dealers, choices) => {
     const { header, encryptedKeyDigests } = known.manifest.body;
     for (const path of PATHS) {
       const oldParts = old.map((index) => [index, parcels.get(index)!.paths.get(path)!] as const);
-      const mixed = (kind: 'oprfPart' | 'releasePart') =>
-        new Map([...partsOf(0, path, kind, fresh), ...oldParts.map(([index, parts]) => [index, parts[kind]] as const)]);
-      expect(yieldKey(mixed('oprfPart'), header.paths[path]!.oprfKey)).toBe(false);
-      expect(yieldKey(mixed('releasePart'), header.paths[path]!.releaseKey)).toBe(false);
+      const mixed = [...partsOf(0, path, fresh), ...oldParts.map(([index, parts]) => ({ index, ...parts }))];
+      expect(yieldKeys(mixed, header.paths[path]!)).toEqual([false, false]);
       const shards = [
         ...fresh.map((index) => after.get(index)![0]!.parcel.paths.get(path)!.shard.reveal()),
         ...oldParts.map(([, { shard }]) => shard.reveal()),

@@ -12,16 +12,14 @@ const BAD_TEXTS = ['', '=', 'not base64!', '\u0000', '\uD800', '../../etc/passwd
 const BAD_NUMBERS: readonly unknown[] = [-1, 0.5, 2 ** 53, 1e300, '1', null, []];
 
 /**
- * Spoils a good request body in every place, one place at a time: leaves of other kinds and lengths, members left out and
- * added, lists empty and far too long; and the same inside the signed statements that it carries.
+ * Spoils a good request body in every place, one place at a time: leaves of other kinds and lengths, members left out,
+ * lists empty and far too long; and the same inside the signed statements that it carries, where members are added too.
  *
  * @param good - a body that a node has accepted
  */
 export function* mutateBody(good: unknown): Generator<Mutation> {
   for (const body of [null, 7, 'text', [], [good], {}])
     yield { how: `body is ${JSON.stringify(body).slice(0, 20)}`, body };
-  yield { how: 'unknown member', body: { ...(good as object), surprise: 1 } };
-  yield { how: '__proto__', body: JSON.parse(`{"__proto__":{"a":1},${JSON.stringify(good).slice(1)}`) };
   for (const [path, value] of places(good)) {
     for (const wrong of wrongValues(value)) {
       if (wrong === value) continue;

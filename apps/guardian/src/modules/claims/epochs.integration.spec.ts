@@ -8,7 +8,6 @@ import {
   type AttemptFields,
   buildEvidenceList,
   buildOwnerKey,
-  buildReleaseRequest,
   type BuiltClaim,
   openReleasedParts,
   parseEnvelopeOf,
@@ -20,7 +19,16 @@ import {
   verifyTicket,
 } from '@wardkeep/protocol/internal';
 import { moveOf, nextEpoch, type TestFederation } from '@wardkeep/testing';
-import { codeOf, DELAY, IDENTITY, OPERATOR, textOf, keyOf } from '../../testing/claimants.fixture.js';
+import {
+  codeOf,
+  DELAY,
+  IDENTITY,
+  OPERATOR,
+  textOf,
+  keyOf,
+  releaseRequestOf,
+  releaseKemKey,
+} from '../../testing/claimants.fixture.js';
 import { startClaimed, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 import { describeOnBothEngines } from '../../testing/databases.js';
 import { heldPayload } from '../../testing/held-payload.js';
@@ -142,7 +150,7 @@ describeOnBothEngines('when the epoch changes during a claim', (databases) => {
     const { id } = await vouch(3, votes.get(3)!);
     expect(await statusOf()).toBe('approved');
     const query = node.signAsClaimant(built, 'claim-query', { claimId: built.claim.id, nonce: built.claim.id });
-    const told = (await node.queries.query(query)).vouches ?? [];
+    const told = (await node.queries.query(query)).vouches;
     expect(told.map((text) => parseEnvelopeOf(text, 'vouch').id)).toEqual([id]);
     node.clock.time += DELAY;
     expect(await codeOf(() => ask(attempt(1)))).toBe('ok');
@@ -278,12 +286,12 @@ describeOnBothEngines('when the epoch changes during a claim', (databases) => {
     const wanted = { claimId: built.claim.id, manifestId: sealed.manifest.id, path: 'recovery' } as const;
     const keys = { session: built.session.signing, claimKey };
     const asked = { ...wanted, attempt: 1, guardianIndex: 1 };
-    const request = buildReleaseRequest(asked, node.config, keys, node.clock.now(), systemRng);
-    const released = await node.releases.release(request.text, false);
+    const request = releaseRequestOf(asked, node.config, keys, node.clock.now(), systemRng);
+    const released = await node.releases.release(request.text, false, request.kem);
     const { shardDigests, release } = commitments();
     const expected = { ...wanted, membership: node.membership, index: 1, requestId: request.id };
-    const proven = { ...expected, shardDigest: shardDigests.get(1)!, commitments: release };
-    const parts = await openReleasedParts(released, proven, built.session.sealing);
+    const proven = { ...expected, shardDigest: shardDigests.get(1)!, commitments: release, isBlinded: true };
+    const parts = await openReleasedParts(released, proven, releaseKemKey());
     // The release cites the old epoch's certificate.
     expect(parts.statement.body.certificate).toHaveLength(3);
   });
@@ -295,8 +303,8 @@ describeOnBothEngines('when the epoch changes during a claim', (databases) => {
     const wanted = { claimId: built.claim.id, manifestId: sealed.manifest.id, path: 'recovery' } as const;
     const keys = { session: built.session.signing, claimKey };
     const asked = { ...wanted, attempt: 1, guardianIndex: 1 };
-    const request = buildReleaseRequest(asked, node.config, keys, node.clock.now(), systemRng);
-    expect(await codeOf(() => node.releases.release(request.text, false))).toBe('EPOCH_OVER');
+    const request = releaseRequestOf(asked, node.config, keys, node.clock.now(), systemRng);
+    expect(await codeOf(() => node.releases.release(request.text, false, request.kem))).toBe('EPOCH_OVER');
     expect(await node.count('statements', "type IN ('release', 'release-request')")).toBe(0);
     expect(await node.count('releases')).toBe(0);
   });

@@ -65,8 +65,16 @@ describe('the federation routes of a guardian', () => {
     expect(verifyFreshnessProof(answer.body.currency, membership, nonce, 1).by.index).toBe(1);
   });
 
-  it('throw BODY_INVALID for anything but a nonce', async () => {
-    for (const body of [{}, { nonce: 'short' }, { nonce, more: 1 }]) {
+  it.each(['more', '__proto__'])('ignore the unknown member %s', async (name) => {
+    const sent = request(baseUrl)
+      .post('/v1/federation/currency')
+      .type('json')
+      .send(`{"${name}":{"a":1},"nonce":"${nonce}"}`);
+    expect(await sent).toMatchObject({ status: 200, body: { currency: expect.stringContaining(nonce) } });
+  });
+
+  it('throw BODY_INVALID without a nonce, and for a malformed request for a signature', async () => {
+    for (const body of [{}, { nonce: 'short' }, { nonce, signResponse: { key: 'short' } }]) {
       expect(await request(baseUrl).post('/v1/federation/currency').send(body)).toMatchObject(
         problem(400, 'BODY_INVALID'),
       );

@@ -1,9 +1,9 @@
 // @tier ci
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { systemRng } from '@wardkeep/crypto/internal';
-import { buildReleaseRequest, type BuiltClaim, type SealedBackup } from '@wardkeep/protocol/internal';
+import type { BuiltClaim, SealedBackup } from '@wardkeep/protocol/internal';
 import { describeOnBothEngines, epochsOn } from '../../testing/databases.js';
-import { EPOCHS } from '../../testing/claimants.fixture.js';
+import { EPOCHS, releaseRequestOf } from '../../testing/claimants.fixture.js';
 import { INHERITANCE_POLICY, DAY, heirsOn } from '../../testing/heirs.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 
@@ -38,8 +38,8 @@ describeOnBothEngines('when heirs’ guesses are counted', (databases) => {
       const wanted = { claimId: built.claim.id, manifestId: sealed.manifest.id, path: 'recovery' } as const;
       const keys = { session: built.session.signing, claimKey: await node.claimKeyOf(sealed) };
       const of = { ...wanted, attempt: 5, guardianIndex: 1 };
-      const request = buildReleaseRequest(of, node.config, keys, node.clock.now(), systemRng);
-      await node.releases.release(request.text, false);
+      const request = releaseRequestOf(of, node.config, keys, node.clock.now(), systemRng);
+      await node.releases.release(request.text, false, request.kem);
       expect(await node.count('releases', "path = 'recovery'")).toBe(1);
     });
 

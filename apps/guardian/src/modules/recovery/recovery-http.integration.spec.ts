@@ -3,7 +3,6 @@ import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { blind, encodeBase64url, systemRng, utf8 } from '@wardkeep/crypto/internal';
 import {
   alphaDigestOf,
-  buildReleaseRequest,
   decodeFrame,
   encodeBodyWhole,
   FRAME_TYPE,
@@ -16,7 +15,7 @@ import request from 'supertest';
 import { describeOnBothEngines } from '../../testing/databases.js';
 import { forged } from '../../testing/forged.js';
 import { eventually } from '../../testing/test-federation.js';
-import { IDENTITY, keyOf, OPERATOR } from '../../testing/claimants.fixture.js';
+import { IDENTITY, keyOf, OPERATOR, releaseRequestOf } from '../../testing/claimants.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 
 const PAPERS = { identity: IDENTITY, method: 'in-person', documents: ['passport'] };
@@ -132,14 +131,16 @@ describeOnBothEngines('the recovery routes', (databases) => {
     expect(evaluated).toMatchObject({ status: 200, body: { evaluation: expect.any(String) } });
     const keys = { session: built.session.signing, claimKey: await node.claimKeyOf(sealed) };
     const asked = { ...wanted, attempt: 1, guardianIndex: 1 };
-    const { text } = buildReleaseRequest(asked, node.config, keys, node.clock.now(), systemRng);
-    const released = await post('/v1/releases', { request: text, withPayload: true });
+    const { text, kem } = releaseRequestOf(asked, node.config, keys, node.clock.now(), systemRng);
+    const released = await post('/v1/releases', { request: text, withPayload: true, kem });
     expect(released).toMatchObject({ status: 200, type: FRAME_TYPE });
     const answer = decodeFrame(released.body as Uint8Array) as ReleaseResponse;
     expect(releaseResponse.keyof().options).toEqual(Object.keys(answer));
     expect(Uint8Array.from(answer.payload!)).toEqual(sealed.payload);
     node.gate.isOpen = false;
-    expect(await post('/v1/releases', { request: text, withPayload: false })).toMatchObject(problem(503, 'NOT_ACTING'));
+    expect(await post('/v1/releases', { request: text, withPayload: false, kem })).toMatchObject(
+      problem(503, 'NOT_ACTING'),
+    );
   });
 
   it('accept signed statements from anyone, and return a result for each in order', async () => {

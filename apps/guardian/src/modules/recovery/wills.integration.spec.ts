@@ -1,14 +1,23 @@
 // @tier ci
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
-import { buildWillOwnerKey, type BuiltClaim, EMPTY_PLAN, type SealedBackup } from '@wardkeep/protocol/internal';
+import {
+  buildKemOffer,
+  buildWillOwnerKey,
+  type BuiltClaim,
+  EMPTY_PLAN,
+  requestNonce,
+  type SealedBackup,
+  sessionKemKeyPair,
+} from '@wardkeep/protocol/internal';
 import { originOf } from '@wardkeep/testing';
+import { systemRng } from '@wardkeep/crypto/internal';
 import { codeOf, IDENTITY, keyOf, OPERATOR, textOf } from '../../testing/claimants.fixture.js';
 import { describeOnBothEngines } from '../../testing/databases.js';
 import { DAY, HEIR, INHERITANCE_POLICY, NOTARY } from '../../testing/heirs.fixture.js';
+import { BELOW_FLOOR, reportVersion } from '../../testing/versions.fixture.js';
 import { CasesService } from '../cases/cases.service.js';
 import { idOf, type OwnerNode, startOwnerNode } from '../claims/status/owner-node.fixture.js';
 import { VoteService } from '../claims/voting/vote.service.js';
-import { BELOW_FLOOR, reportVersion } from '../../testing/versions.fixture.js';
 import { ClaimQueryService } from '../release/claim-query.service.js';
 import { WillService } from './will.service.js';
 
@@ -46,12 +55,11 @@ describeOnBothEngines('when the owner of a will recovers', (databases) => {
     );
     return codeOf(() => node.statements.accept({ text }, isRelayed ? 'peer/2' : 'client'));
   }
-  const shownTo = async (built: BuiltClaim) =>
-    (
-      await node
-        .get(ClaimQueryService)
-        .query(node.signAsClaimant(built, 'claim-query', { claimId: built.claim.id, nonce }))
-    ).wills;
+  async function shownTo(built: BuiltClaim, { withKem = true } = {}) {
+    const kem = withKem ? buildKemOffer(sessionKemKeyPair(built.session.signing), systemRng) : undefined;
+    const fields = { claimId: built.claim.id, nonce: requestNonce(kem, systemRng) };
+    return (await node.get(ClaimQueryService).query(node.signAsClaimant(built, 'claim-query', fields), kem)).wills;
+  }
   const caseOf = ({ claim }: BuiltClaim) => node.get(CasesService).get(claim.id);
   const deleteAs = (owner: string) => codeOf(() => node.sayAs(owner, 'deletion', { backupId: idOf(will), nonce }));
   const subjectsToWill = async () => (await mail.read()).filter((line) => line.startsWith('will@')).join();
@@ -76,6 +84,8 @@ describeOnBothEngines('when the owner of a will recovers', (databases) => {
     expect(await shownTo(built)).toMatchObject([
       { status: 'taken-over', owned: { ownerKey: textOf(keyOf('new')), sealedKey: expect.any(String) } },
     ]);
+    const withoutKem = await shownTo(built, { withKem: false });
+    expect(withoutKem?.map(({ status, owned }) => [status, owned])).toEqual([['taken-over', undefined]]);
     expect(await deleteAs('ada')).not.toBe('ok');
     expect(await deleteAs('new')).toBe('ok');
   });

@@ -74,7 +74,7 @@ export async function checkUp(
     ...fields,
   };
   const request = signStatement<'check-up-request'>(body as Body<'check-up-request'>, owner.key);
-  const { health } = await node.get(CheckUpService).respond(request.text, true);
+  const { health } = await node.get(CheckUpService).respond(request.text);
   const held = parseEnvelopeOf(health, 'health').body.backups.find(
     ({ manifestId }) => manifestId === owner.sealed.manifest.id,
   );

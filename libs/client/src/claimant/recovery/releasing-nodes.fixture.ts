@@ -23,10 +23,12 @@ import {
   sealReleasedParts,
   signStatement,
   verifyEpochPart,
+  verifyKemOffer,
   verifyManifest,
   verifyTickets,
   type AttemptCounter,
   type AttemptFields,
+  type KemOffer,
   type SealedBackup,
   type SigningKeyText,
   type StatementId,
@@ -202,6 +204,8 @@ function scriptOf(scene: Scene, federation: TestFederation, held: HeldBackup, in
         expiresAt: federation.now + 1e9,
         approvalsNeeded: approvers.length,
         votes: approvers.map((approver) => approvalOf(approving, approver.index, claimId)),
+        epoch: config.epoch,
+        vouches: [],
         admissions: [],
         evidence: [],
         delayEndsAt: 1,
@@ -231,12 +235,14 @@ function scriptOf(scene: Scene, federation: TestFederation, held: HeldBackup, in
       const result = { ...fields, beta: encodeBase64url(beta), proof: encodeBase64url(proof) };
       return { evaluation: signAsGuardian(federation, index, 'evaluation', result).text };
     },
-    release: async ({ request, withPayload }: { request: string; withPayload: boolean }) => {
+    release: async ({ request, withPayload, kem }: { request: string; withPayload: boolean; kem?: KemOffer }) => {
       const { id, body } = parseEnvelopeOf(request, 'release-request');
       const { claimId, manifestId, path } = body;
       const { federationId, epoch } = config;
       const guardianKey = encodeBase64url(guardianAt(federation, index).signing.publicKey);
-      const recipient = claims.get(claimId)!.sealingKey;
+      const kemKey = verifyKemOffer(kem, body.nonce);
+      if (kemKey === null && held.manifest.body.header.suite === 'wardkeep-2') return problem(409, 'UPGRADE_NEEDED');
+      const recipient = kemKey ?? claims.get(claimId)!.sealingKey;
       const sealed = await sealReleasedParts({ federationId, epoch, guardianKey, recipient, requestId: id }, parts);
       played.releases++;
       const about = { claimId, manifestId, path, requestId: id, certificate: [id], sealedDigest: sealedDigest(sealed) };

@@ -82,8 +82,8 @@ describe.each(EPOCHS)('when a recovered backup is taken over in %s', (_name, bui
     await changePolicy(device, { backupId, paths: { recovery: {} }, plan });
 
     const policy = parseEnvelopeOf((await readState({ store })).backups[0]!.policy, 'policy').body;
-    const bundlePlanKey = planKeyOf(formerKey, backupId);
-    for (const planKey of [bundlePlanKey, planKeyOf(own.key, backupId)])
+    const bundlePlanKey = planKeyOf(formerKey, backupId, 'wardkeep-2');
+    for (const planKey of [bundlePlanKey, planKeyOf(own.key, backupId, 'wardkeep-2')])
       expect((await openOwnPlan(policy, planKey))?.owner.mail).toBe('anna@example.org');
   });
 

@@ -70,10 +70,11 @@ describe('when an owner changes a backup', () => {
     ]);
   });
 
-  it('says that guardians lack rehearsals, and renews with consent', async () => {
-    for (const script of nodes.transport.nodes.values()) script.queryRehearsal = () => problem(404, 'NOT_FOUND');
+  it('says that guardians refuse the rehearsal, and renews with consent', async () => {
+    for (const script of nodes.transport.nodes.values())
+      script.queryRehearsal = () => problem(409, 'REHEARSAL_CONFLICT');
     const preview = await previewRenewal(device, { ...version(), backupId });
-    expect(lines(preview)).toEqual(['unknown pin unsupported', 'unknown memorable unsupported']);
+    expect(lines(preview)).toEqual(['unknown pin unavailable', 'unknown memorable unavailable']);
     const agreed = { ...version(), backupId, consent: preview.consent };
     expect(await renew(device, agreed)).toMatchObject({ backupVersion: 2 });
   });

@@ -1,7 +1,7 @@
 // @tier ci
 import { beforeEach, expect, it } from '@jest/globals';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
-import { buildFederation, drop, inMemoryNodes, problem, type Fault, type InMemoryNodes } from '@wardkeep/testing';
+import { buildFederation, drop, inMemoryNodes, refusal, type Fault, type InMemoryNodes } from '@wardkeep/testing';
 import { memoryStore, readState, type DeviceStore } from '../../core/index.js';
 import { deviceOf } from '../../federation/epoch-transition.fixture.js';
 import { enrol } from '../enrol.js';
@@ -33,7 +33,7 @@ const refusing =
   async (sent, next) => {
     const isAsked = by.some((url) => sent.url.startsWith(url)) && sent.url.endsWith(step);
     const isReported = (await readState({ store })).enrolments.some(({ ownerKey }) => ownerKey === reportedKey);
-    return isAsked && isReported ? problem(403, code) : next(sent);
+    return isAsked && isReported ? refusal(federation, sent, 403, code) : next(sent);
   };
 async function stored() {
   const { owners, backups, enrolments } = await readState({ store });

@@ -9,7 +9,7 @@ import {
   type Body,
 } from '@wardkeep/protocol/internal';
 import { sendDated } from '../../core/ask-time.js';
-import { type ClientContext, type GuardianApi, type JoinedFederation, type RequestOptions } from '../../core/index.js';
+import type { ClientContext, GuardianApi, JoinedFederation, RequestOptions } from '../../core/index.js';
 import type { DeviceOwnerKey } from '../owner-key.js';
 
 /** What a check-up request may carry: signed, a push endpoint or mail code; beside it, further questions. */

@@ -141,7 +141,7 @@ describeOnBothEngines('when versions are committed', (databases) => {
         expect(await node.count('backup_parts')).toBe(1);
         expect(await node.count('payloads')).toBe(1);
         const [owner] = await listRows(node.db, 'owners', {}, { shape: { used_bytes: 'integer' } });
-        expect(owner).toEqual({ used_bytes: second.payload.length + 177 });
+        expect(owner).toEqual({ used_bytes: second.payload.length + 209 });
         await expect(node.staging.stage(stageOf(first.sealed))).rejects.toMatchObject({ code: 'VERSION_TAKEN' });
       });
       it('throws BACKUP_SUPERSEDED for a commit below the committed version', async () => {

@@ -57,7 +57,7 @@ describeOnBothEngines('the enrolment routes', (databases) => {
   });
   it('reject a malformed body with 400, and other failures with their error codes', async () => {
     const body = stageOf(sealed);
-    expect((await post('/v1/enrolments/stage', { ...body, extra: 1 })).status).toBe(400);
+    expect((await post('/v1/enrolments/stage', { ...body, parcel: 1 })).status).toBe(400);
     expect((await post('/v1/enrolments/stage', { ...body, manifest: undefined })).status).toBe(400);
     const bo = stageOf(await sealFor(node.federation, 'bo'));
     const mixed = await post('/v1/enrolments/stage', { ...body, payload: bo.payload });
@@ -121,7 +121,7 @@ describeOnBothEngines('the enrolment routes', (databases) => {
     expect(await post('/v1/enrolments/stage', inside)).toMatchObject(problem(415, 'CONTENT_TYPE_UNSUPPORTED'));
     const framed = Buffer.from(`${JSON.stringify(inside)}\n`);
     const sent = request(publicUrl).post('/v1/enrolments/stage').type(FRAME_TYPE).send(framed);
-    expect(await sent).toMatchObject(problem(400, 'BODY_INVALID'));
+    expect(await sent).toMatchObject(problem(422, 'PAYLOAD_DIGEST_MISMATCH'));
     const endless = request(publicUrl).post('/v1/enrolments/stage').type(FRAME_TYPE).send(Buffer.alloc(600_000, 0x20));
     expect(await endless).toMatchObject(problem(413, 'BODY_TOO_LARGE'));
   });

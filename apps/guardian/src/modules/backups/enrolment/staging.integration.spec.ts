@@ -57,7 +57,7 @@ describeOnBothEngines('when versions are staged', (databases) => {
       expect(await node.count('statements')).toBe(4);
       expect(await node.count('statements', 'shared = 1')).toBe(0);
       const [owner] = await listRows(node.db, 'owners', {}, { shape: { used_bytes: 'integer', invite_id: 'text?' } });
-      expect(owner).toEqual({ used_bytes: sealed.payload.length + 177, invite_id: null });
+      expect(owner).toEqual({ used_bytes: sealed.payload.length + 209, invite_id: null });
     });
     it('does not store the lookup id in plaintext', async () => {
       const sealed = await sealFor(node.federation, 'ada');
@@ -77,7 +77,7 @@ describeOnBothEngines('when versions are staged', (databases) => {
       expect(await node.count('statements', "type = 'receipt'")).toBe(1);
       expect(await node.count('equivocations')).toBe(0);
       const [owner] = await listRows(node.db, 'owners', {}, { shape: { used_bytes: 'integer' } });
-      expect(owner!.used_bytes).toBe(sealed.payload.length + 177);
+      expect(owner!.used_bytes).toBe(sealed.payload.length + 209);
     });
     it('throws VERSION_TAKEN for different content under a used version number', async () => {
       await node.staging.stage(stageOf(await sealFor(node.federation, 'ada')));
@@ -270,7 +270,7 @@ describeOnBothEngines('when versions are staged', (databases) => {
     });
     it('throws QUOTA_EXCEEDED at the quota, also for concurrent requests', async () => {
       const one = await sealFor(node.federation, 'ada');
-      const bytes = one.payload.length + 177;
+      const bytes = one.payload.length + 209;
       await inviteOnly({ quota_bytes: 3 * bytes });
       const versions = [1, 2, 3, 4, 5, 6];
       const sealed = await Promise.all(

@@ -1,14 +1,8 @@
 // @tier full
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { encodeBase64url, systemRng } from '@wardkeep/crypto/internal';
-import {
-  buildOwnerKey,
-  buildReleaseRequest,
-  type BuiltClaim,
-  findClaimantStep,
-  type SealedBackup,
-} from '@wardkeep/protocol/internal';
-import { codeOf, DELAY, keyOf, OPERATOR, START, textOf } from '../../../testing/claimants.fixture.js';
+import { buildOwnerKey, type BuiltClaim, findClaimantStep, type SealedBackup } from '@wardkeep/protocol/internal';
+import { codeOf, DELAY, keyOf, OPERATOR, START, textOf, releaseRequestOf } from '../../../testing/claimants.fixture.js';
 import { startClaimed, type RecoveryNode } from '../../../testing/claims-node.fixture.js';
 import { describeOnBothEngines } from '../../../testing/databases.js';
 import { emptyPeers, OWN_INDEX } from '../../../testing/node-under-test.js';
@@ -58,8 +52,8 @@ describeOnBothEngines('pausing a claim', (databases) => {
   const keys = async () => ({ session: built.session.signing, claimKey: await node.claimKeyOf(sealed) });
   const release = async () => {
     const asked = { ...wanted(), attempt: 1, guardianIndex: OWN_INDEX };
-    const { text } = buildReleaseRequest(asked, node.config, await keys(), node.clock.now(), systemRng);
-    return codeOf(() => node.releases.release(text, false));
+    const { text, kem } = releaseRequestOf(asked, node.config, await keys(), node.clock.now(), systemRng);
+    return codeOf(() => node.releases.release(text, false, kem));
   };
   const releaseEverywhere = async () => {
     await node.approve(claimId);

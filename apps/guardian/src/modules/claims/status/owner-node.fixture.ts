@@ -2,9 +2,9 @@
 import { expect } from '@jest/globals';
 import { Module } from '@nestjs/common';
 import { systemRng } from '@wardkeep/crypto/internal';
-import { buildOwnerKey, buildReleaseRequest, type BuiltClaim, type SealedBackup } from '@wardkeep/protocol/internal';
+import { buildOwnerKey, type BuiltClaim, type SealedBackup } from '@wardkeep/protocol/internal';
 import { originOf } from '@wardkeep/testing';
-import { codeOf, keyOf, textOf } from '../../../testing/claimants.fixture.js';
+import { codeOf, keyOf, textOf, releaseRequestOf } from '../../../testing/claimants.fixture.js';
 import { DAY, heirsOn } from '../../../testing/heirs.fixture.js';
 import { OWN_INDEX } from '../../../testing/node-under-test.js';
 import { BackupsModule } from '../../backups/backups.module.js';
@@ -38,16 +38,13 @@ export async function startOwnerNode(database: Parameters<typeof startMailingNod
   });
   const requestOf = async (built: BuiltClaim, sealed: SealedBackup, guardianIndex: number = OWN_INDEX) => {
     const { wanted, keys } = await signersOf(built, sealed);
-    return buildReleaseRequest(
-      { ...wanted, attempt: 1, guardianIndex },
-      node.config,
-      keys,
-      node.clock.now(),
-      systemRng,
-    );
+    return releaseRequestOf({ ...wanted, attempt: 1, guardianIndex }, node.config, keys, node.clock.now(), systemRng);
   };
   const release = (built: BuiltClaim, sealed: SealedBackup) =>
-    codeOf(async () => node.releases.release((await requestOf(built, sealed)).text, false));
+    codeOf(async () => {
+      const { text, kem } = await requestOf(built, sealed);
+      return node.releases.release(text, false, kem);
+    });
   const recover = async (sealed: SealedBackup, owner: string) => {
     const built = await approvedClaim();
     expect(await release(built, sealed)).toBe('ok');

@@ -1,10 +1,10 @@
 // @tier ci
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { systemRng } from '@wardkeep/crypto/internal';
-import { buildOwnerKey, buildReleaseRequest, type BuiltClaim, type SealedBackup } from '@wardkeep/protocol/internal';
+import { buildOwnerKey, type BuiltClaim, type SealedBackup } from '@wardkeep/protocol/internal';
 import { describeOnBothEngines } from '../../../testing/databases.js';
 import { OWN_INDEX } from '../../../testing/node-under-test.js';
-import { codeOf, keyOf, textOf } from '../../../testing/claimants.fixture.js';
+import { codeOf, keyOf, textOf, releaseRequestOf } from '../../../testing/claimants.fixture.js';
 import { startClaimed, type RecoveryNode } from '../../../testing/claims-node.fixture.js';
 import { updateRows } from '../../../testing/tables.js';
 
@@ -21,8 +21,8 @@ describeOnBothEngines('when peers know of releases that this node does not', (da
   const keys = async () => ({ session: built.session.signing, claimKey: await node.claimKeyOf(sealed) });
   const release = async () => {
     const asked = { ...wanted(), attempt: 1, guardianIndex: OWN_INDEX };
-    const { text } = buildReleaseRequest(asked, node.config, await keys(), node.clock.now(), systemRng);
-    return node.releases.release(text, false);
+    const { text, kem } = releaseRequestOf(asked, node.config, await keys(), node.clock.now(), systemRng);
+    return node.releases.release(text, false, kem);
   };
   const releaseAs = (index: number, change: object = {}) => {
     const { id } = built.claim;

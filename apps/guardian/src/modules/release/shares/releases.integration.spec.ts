@@ -4,7 +4,6 @@ import { blind, systemRng, type SigningKey } from '@wardkeep/crypto/internal';
 import {
   alphaDigestOf,
   buildOwnerKey,
-  buildReleaseRequest,
   openReleasedParts,
   parseEnvelope,
   verifyEpochPart,
@@ -13,7 +12,17 @@ import {
   type BuiltClaim,
   type SealedBackup,
 } from '@wardkeep/protocol/internal';
-import { codeOf, DELAY, EPOCHS, IDENTITY, keyOf, OPERATOR, textOf } from '../../../testing/claimants.fixture.js';
+import {
+  codeOf,
+  DELAY,
+  EPOCHS,
+  IDENTITY,
+  keyOf,
+  OPERATOR,
+  textOf,
+  releaseRequestOf,
+  releaseKemKey,
+} from '../../../testing/claimants.fixture.js';
 import { startClaimed, type RecoveryNode } from '../../../testing/claims-node.fixture.js';
 import { describeOnBothEngines, epochsOn } from '../../../testing/databases.js';
 import { findRow, insertRow } from '../../../testing/tables.js';
@@ -36,15 +45,17 @@ describeOnBothEngines('when shares are released', (databases) => {
     const wanted = () => ({ claimId: built.claim.id, manifestId: sealed.manifest.id, path: 'recovery' as const });
     const keysWith = (key = claimKey) => ({ session: built.session.signing, claimKey: key });
     const requestWith = (change: object = {}, key = claimKey) =>
-      buildReleaseRequest(
+      releaseRequestOf(
         { ...wanted(), attempt: 1, guardianIndex: 1, ...change },
         node.config,
         keysWith(key),
         node.clock.now(),
         systemRng,
       );
-    const release = (withPayload = false, ...args: Parameters<typeof requestWith>) =>
-      node.releases.release(requestWith(...args).text, withPayload);
+    const release = (withPayload = false, ...args: Parameters<typeof requestWith>) => {
+      const { text, kem } = requestWith(...args);
+      return node.releases.release(text, withPayload, kem);
+    };
     const veto = (owner = 'ada') =>
       node.sayAs(owner, 'veto', { claimId: built.claim.id, backupId: sealed.manifest.body.header.backupId });
     const takeOver = (key = claimKey, owner = 'new owner', origin: 'client' | 'peer/2' = 'client') => {
@@ -57,7 +68,7 @@ describeOnBothEngines('when shares are released', (databases) => {
 
     const releaseAndOpen = async () => {
       const request = requestWith();
-      const answer = await node.releases.release(request.text, true);
+      const answer = await node.releases.release(request.text, true, request.kem);
       const membership = await node.federationService.current();
       const manifest = verifyManifest(sealed.manifest.text, { federationId: membership.federationId });
       const commitments = verifyEpochPart(sealed.epochPart.text, manifest, membership).paths.get('recovery')!;
@@ -70,8 +81,9 @@ describeOnBothEngines('when shares are released', (databases) => {
           requestId: request.id,
           shardDigest: commitments.shardDigests.get(1)!,
           commitments: commitments.release,
+          isBlinded: true,
         },
-        built.session.sealing,
+        releaseKemKey(),
       );
       return { answer, parts };
     };
@@ -93,6 +105,14 @@ describeOnBothEngines('when shares are released', (databases) => {
       await node.db.write((tx) => node.store.record(tx, entries));
       await node.federationService.refresh();
     };
+
+    it('lists a suite 2 backup to a claimant without an X-Wing key, but releases nothing to her', async () => {
+      await node.approve(built.claim.id);
+      const query = node.signAsClaimant(built, 'claim-query', { claimId: built.claim.id, nonce: built.claim.id });
+      expect((await node.queries.query(query)).backups).toMatchObject([{ manifest: sealed.manifest.text }]);
+      expect(await codeOf(() => node.releases.release(requestWith().text, false))).toBe('UPGRADE_NEEDED');
+      expect(await node.count('releases')).toBe(0);
+    });
 
     it('releases shares that the claimant can open after the guardian was restored', async () => {
       await takeNextGeneration();
@@ -144,8 +164,8 @@ describeOnBothEngines('when shares are released', (databases) => {
 
     it('records one release for 50 parallel requests', async () => {
       await node.approve(built.claim.id);
-      const { text } = requestWith();
-      const answers = await Promise.all(Array.from({ length: 50 }, () => node.releases.release(text, false)));
+      const { text, kem } = requestWith();
+      const answers = await Promise.all(Array.from({ length: 50 }, () => node.releases.release(text, false, kem)));
       expect(answers).toHaveLength(50);
       expect(await node.count('releases')).toBe(1);
       expect((await node.standing.getClaim(built.claim.id)).status).toBe('released');
