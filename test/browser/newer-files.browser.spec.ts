@@ -68,7 +68,7 @@ describeWith(['rclone'], 'when the storage has copies that are newer than the re
     await reunite(nodes);
     for (const node of nodes) {
       await node.post('/admin/v1/restore-review', { enable: [] });
-      await mustSucceed('guardian', 'start-afresh', '--dir', node.folder);
+      await mustSucceed('guardian', 'restart-all-waits', '--dir', node.folder);
     }
     await addOperator(federation.at(1));
   });

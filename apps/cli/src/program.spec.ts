@@ -38,9 +38,9 @@ describe('when a command is called wrongly', () => {
   it.each([
     ['viewer', true],
     ['king', false],
-  ])('after --role %s, warns that --role king replaces it: %s', async (first, isWarned) => {
-    const { err } = await run('operator', 'add', 'bob', '--role', first, '--role', 'king');
-    expect(err.includes('--role takes one value')).toBe(isWarned);
+  ])('rejects --role %s beside --role king as a repeat: %s', async (first, isRepeat) => {
+    const { exitCode, err } = await run('operator', 'add', 'bob', '--role', first, '--role', 'king');
+    expect([exitCode, err.includes('--role takes one value')]).toEqual([2, isRepeat]);
   });
 
   it('prints the error as one JSON object with --json', async () => {
@@ -102,37 +102,6 @@ describe('when a command is defined', () => {
       })),
     ]);
     expect(items.filter(({ description }) => description === '')).toEqual([]);
-  });
-});
-
-describe('when a former name is used', () => {
-  const approve = 'case approve x --method video --document passport';
-
-  it.each([
-    ['reshare call-off', 'reshare abort'],
-    ['guardian claim', 'guardian claim-instance'],
-    [`${approve} --dead-file a b`, `${approve} --deceased-file a b`],
-    ['guardian key-source set file --present-file a', 'guardian key-source set file --current-file a'],
-    ['reshare settle --nothing-changes --differing', 'reshare settle --nothing-changes --allow-conflict'],
-  ])('runs %s as %s', async (former, current) => {
-    const parse = async (line: string) => {
-      const root = buildProgram({ terminal: fakeTerminal(), signal, report: () => undefined });
-      let called: object | undefined;
-      root.hook('preAction', (_, command) => {
-        called = { name: command.name(), options: command.opts() };
-      });
-      const parsing = root.parseAsync([...line.split(' '), '--dir', '/nowhere'], { from: 'user' });
-      await expect(parsing).rejects.toMatchObject({ code: 'NODE_NOT_RUNNING' });
-      return called;
-    };
-    expect(await parse(former)).toEqual(await parse(current));
-  });
-
-  it('is absent from the help', async () => {
-    for (const name of ['reshare', 'guardian', ...COMMANDS.map(([each]) => each)]) {
-      const { out } = await run(...name.split(' '), '--help');
-      expect(out).not.toMatch(/call-off|\|claim|--dead-file|--present-file|--differing/);
-    }
   });
 });
 

@@ -1,4 +1,4 @@
-import { Command, CommanderError, Help } from 'commander';
+import { Command, CommanderError } from 'commander';
 import { addOperatorCommands } from './auth/operator.command.js';
 import { addActivityCommand } from './backups/activity.command.js';
 import { addEnrolCommands } from './backups/enrol.command.js';
@@ -82,18 +82,11 @@ export function buildProgram(session: Session, isJson = false): Command {
         if (!isJson) session.terminal.err(text);
       },
     })
-    // Aliases are former names, so the help omits them.
-    .configureHelp({
-      subcommandTerm: (command) => withoutAlias(new Help().subcommandTerm(command)),
-      commandUsage: (command) => withoutAlias(new Help().commandUsage(command)),
-    })
     .showHelpAfterError('(add --help for usage)')
     .addHelpText('after', `\n${EXIT_HELP}`);
   for (const add of COMMAND_GROUPS) add(program, session);
   return program;
 }
-
-const withoutAlias = (usage: string): string => usage.replace(/\|\S+/, '');
 
 /** After an interrupt, any error is reported as the interrupt. */
 function interrupted(cause: unknown): CliError {

@@ -127,14 +127,14 @@ describe('when a script changes a backup', () => {
     await mustSucceed('enrol', '--path', 'both', ...owner(), ...seed(), ...passphrase(), ...file('policy', { heirs }));
   });
 
-  it('passes --refuse-loss if nothing changes', async () => {
-    const renewed = await mustSucceed('rotate', ...owner(), ...passphrase(), ...seed(), '--refuse-loss');
+  it('asks for no consent if nothing changes', async () => {
+    const renewed = await mustSucceed('renew', ...owner(), ...passphrase(), ...seed());
     expect(renewed).toMatchObject({ backupVersion: 2, differences: [] });
     expect((await wardkeepText(['check-up', ...state()])).stdout).toContain('It holds: passphrase.txt, seed.txt');
   });
 
-  it('refuses a dropped file and a mistyped phrase with --refuse-loss', async () => {
-    const { json } = await wardkeep(['rotate', ...owner('seven otters gaurd the mill'), ...seed(), '--refuse-loss']);
+  it('refuses a dropped file and a mistyped phrase', async () => {
+    const { json } = await wardkeep(['renew', ...owner('seven otters gaurd the mill'), ...seed()]);
     expect([json.code, ...lines(json)]).toEqual(['NOT_CONFIRMED', 'dropped passphrase.txt', 'replaced phrase']);
     expect((await mustSucceed('check-up', ...state())).backups).toMatchObject([{ backupVersion: 2 }]);
   });
@@ -152,16 +152,18 @@ describe('when a script changes a backup', () => {
     expect(lines(await mustSucceed('renew', ...owner(), ...seed(), ...passphrase()))).toEqual(['added passphrase.txt']);
   });
 
-  it('refuses new contents with renew --resume, and warns that the older commands ignore them', async () => {
-    expect((await wardkeep(['renew', '--resume', ...state(), ...seed()])).json.code).toBe('USAGE');
-    for (const command of ['enrol', 'rotate'])
-      expect((await wardkeep([command, '--resume', ...state(), ...seed()])).stderr).toContain('reads no new secret');
+  it('refuses new contents with --resume', async () => {
+    for (const command of ['enrol', 'renew'])
+      expect((await wardkeep([command, '--resume', ...state(), ...seed()])).json).toMatchObject({
+        code: 'USAGE',
+        message: expect.stringContaining('reads no new secret'),
+      });
     const { json, stderr } = await wardkeep(['renew', '--resume', '--min-receipts=3', ...state()]);
     expect([json.code, stderr.includes('reads no new secret')]).toEqual(['NOT_ENROLLED', false]);
   });
 
-  it('only warns when a script calls rotate, and no longer reports the dropped file as held', async () => {
-    const { code, json, stderr } = await wardkeep(['rotate', ...owner(), ...passphrase()]);
+  it('drops a file with --accept-loss, and no longer reports the dropped file as held', async () => {
+    const { code, json, stderr } = await wardkeep(['renew', ...owner(), ...passphrase(), '--accept-loss']);
     expect([code, ...lines(json)]).toEqual([0, 'dropped seed.txt']);
     expect(stderr).toContain('dropped: secret “seed.txt”');
     const { backups } = await mustSucceed('check-up', ...state());
@@ -171,7 +173,7 @@ describe('when a script changes a backup', () => {
   it('names every condition that a short policy file resets', async () => {
     const before = await mustSucceed('policy', 'show', ...state());
     const short = file('policy', { heirs: { waiting: '120 days' } });
-    const { json } = await wardkeep(['policy', 'set', ...state(), ...short, '--refuse-loss']);
+    const { json } = await wardkeep(['policy', 'set', ...state(), ...short]);
     expect(lines(json)).toEqual([
       'tightened waiting',
       ...['together', 'notBefore', 'silence', 'standIn', 'anyClaimant', 'appointment'].map(

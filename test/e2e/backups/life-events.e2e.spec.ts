@@ -54,9 +54,9 @@ it('gives a second item its own label and the warning address', async () => {
   expect(await shown('seed 2')).toContain('anna@example.org');
 });
 
-it('leaves a backup to someone, and does not replace them under --refuse-loss', async () => {
+it('leaves a backup to someone, and does not replace them without --accept-loss', async () => {
   const leave = [
-    'rotate',
+    'renew',
     '--backup',
     'seed',
     ...under('anna'),
@@ -68,13 +68,13 @@ it('leaves a backup to someone, and does not replace them under --refuse-loss', 
   await mustSucceed(...leave);
   expect(await wardkeep(leave)).toMatchObject({ json: { code: 'USAGE' } });
   const replace = ['beneficiary', '--backup', 'seed', '--remove', file('ben'), '--add', file('eva'), ...phone()];
-  expect(await wardkeep([...replace, '--refuse-loss'])).toMatchObject({ json: { code: 'NOT_CONFIRMED' } });
+  expect(await wardkeep(replace)).toMatchObject({ json: { code: 'NOT_CONFIRMED' } });
   expect(await shown('seed')).toMatch(/to Ben Keller[^]*anna@example.org/);
 });
 
 it('lists what a change of name has left to renew', async () => {
   await mustSucceed('name', 'change', '--identity-file', file('married'), ...phone());
-  const { stdout } = await wardkeepText(['rotate', '--backup', 'seed 2', ...under('married')]);
+  const { stdout } = await wardkeepText(['renew', '--backup', 'seed 2', ...under('married')]);
   expect(stdout).toContain('1 of 2 backups are under the name Anna Berg.');
   expect(await mustSucceed('name', 'end', ...phone())).toMatchObject({ ended: { remaining: [{ label: 'seed' }] } });
   expect(await mustSucceed('name', 'show', ...phone())).toMatchObject({ nameChanges: [] });
@@ -122,7 +122,7 @@ it('warns that a backup is deleted when its beneficiaries or conditions change',
   await mustSucceed('enrol', ...under('eva'), '--label', 'gone');
   const backup = ['--backup', 'gone'];
   await mustSucceed(
-    'rotate',
+    'renew',
     ...backup,
     ...under('eva'),
     '--label',

@@ -77,7 +77,7 @@ beforeAll(async () => {
 });
 afterAll(() => federation?.close());
 
-it("keeps another device's policy changes in `policy set` and `rotate`", async () => {
+it("keeps another device's policy changes in `policy set` and `renew`", async () => {
   const backup = [...file('identity', newIdentity()), ...file('secret', 'legal'), ...file('memorable', 'third oven')];
   await mustSucceed('join', federation.plainInvite(), ...state('phone'));
   await mustSucceed('enrol', ...backup, ...state('phone'));
@@ -91,7 +91,7 @@ it("keeps another device's policy changes in `policy set` and `rotate`", async (
     ...state('laptop'),
   );
   expect(policy).toMatchObject({ facts: 'born in Uster', instruction: 'call Bo' });
-  await mustSucceed('rotate', ...backup, ...state('tablet'));
+  await mustSucceed('renew', ...backup, ...state('tablet'));
   expect((await mustSucceed('policy', 'show', ...state('tablet'))).policy).toEqual(policy);
 });
 

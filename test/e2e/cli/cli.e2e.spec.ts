@@ -287,7 +287,7 @@ describe('when the device is lost', () => {
   it('leaves the old phone without rights, and makes the laptop the owner', async () => {
     const { json } = await wardkeep(['check-up', ...state('laptop')]);
     expect(json.backups).toMatchObject([{ backupVersion: 2, healthy: 3 }]);
-    const old = ['rotate', ...state('phone'), ...identity, ...kept()];
+    const old = ['renew', ...state('phone'), ...identity, ...kept()];
     expect(await wardkeep(old)).toMatchObject({ code: 7, json: { ok: false } });
   });
 });
@@ -332,7 +332,7 @@ describe('when an owner rotates or deletes a backup', () => {
     writeFileSync(file('new'), 'seven herons over the weir');
     const files = ['--secret-file', file('seed'), '--memorable-file', file('new')];
     const named = ['--label', 'wallet', '--kind', 'bip39'];
-    const rotated = await wardkeep(['rotate', ...state('laptop'), ...identity, ...files, ...named]);
+    const rotated = await wardkeep(['renew', ...state('laptop'), ...identity, ...files, ...named, '--accept-loss']);
     expect(rotated).toMatchObject({ code: 0, json: { ok: true, backupVersion: 3, receipts: 3, memorable: 'strong' } });
   });
 

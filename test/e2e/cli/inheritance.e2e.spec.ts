@@ -66,14 +66,14 @@ describe('when an owner sets an inheritance policy', () => {
     const set = (path: string) => wardkeep(['policy', 'set', '--policy-file', path, ...state('phone')]);
     expect(await set(other)).toMatchObject({ code: 2, json: { code: 'USAGE' } });
     expect(await set(write('told', { facts: 'Born in Luleå' }))).toMatchObject({ code: 0, json: { number: 2 } });
-    expect(await mustSucceed('rotate', ...kept(), ...words())).toMatchObject({ backupVersion: 2 });
+    expect(await mustSucceed('renew', ...kept(), ...words())).toMatchObject({ backupVersion: 2 });
     expect(await show()).toMatchObject({ heirs: { waiting: '1 second' }, facts: 'Born in Luleå' });
   });
 
   it('adds and removes a beneficiary, and keeps the other conditions', async () => {
     const before = await show();
     const ida = write('ida', { ...LARS, givenNames: 'Ida' });
-    const change = (flag: string) => mustSucceed('beneficiary', flag, ida, ...state('phone'));
+    const change = (flag: string) => mustSucceed('beneficiary', flag, ida, '--accept-loss', ...state('phone'));
     expect((await change('--add')).addedFrom).toBeGreaterThan(Date.now());
     expect((await show()).heirs.executors).toMatchObject([LARS, { givenNames: 'Ida' }]);
     expect(await change('--remove')).toMatchObject({ addedFrom: null, suggestsNewPhrase: true });
@@ -111,9 +111,9 @@ describe('when an owner sets an inheritance policy', () => {
     expect(await warns('nia-1', 'enrol', ...own, '--path', 'both', ...policyOf({ ...nia, surname: 'ERIKSSON' }))).toBe(
       true,
     );
-    expect(await warns('nia-1', 'policy', 'set', ...policyOf(LARS))).toBe(false);
-    expect(await warns('nia-1', 'beneficiary', '--add', file('nia'))).toBe(true);
-    expect(await warns('nia-1', 'policy', 'set', ...policyOf(nia))).toBe(true);
+    expect(await warns('nia-1', 'policy', 'set', '--accept-loss', ...policyOf(LARS))).toBe(false);
+    expect(await warns('nia-1', 'beneficiary', '--accept-loss', '--add', file('nia'))).toBe(true);
+    expect(await warns('nia-1', 'policy', 'set', '--accept-loss', ...policyOf(nia))).toBe(true);
     expect(await warns('nia-2', 'enrol', ...own)).toBe(false);
     expect(await warns('nia-2', 'renew', ...own, '--leave-to', file('nia'), '--phrase-file', file('phrase'))).toBe(
       true,

@@ -39,13 +39,13 @@ it('finishes an enrolment at the first check-up after a guardian is back', async
 });
 
 it('checks in right after a renewal, whose rehearsal has just checked in', async () => {
-  await mustSucceed('rotate', ...enrol().slice(1));
+  await mustSucceed('renew', ...enrol().slice(1));
   expect((await mustSucceed('check-in', ...state())).backupIds).toHaveLength(1);
 });
 
 it.each([
   ['enrol', 'You can prepare the backup now'],
-  ['rotate', 'The backup cannot be finished'],
+  ['renew', 'The backup cannot be finished'],
 ])('names a guardian that is down before %s asks anything', async (command, advice) => {
   await federation.stopAll([3]);
   const said = await wardkeepPrompts([command, ...state(), ...file('secret', 'a note')]);
@@ -59,7 +59,7 @@ it('resumes the named one of two pending enrolments', async () => {
   await wardkeep(enrol());
   const { backupId } = (await mustSucceed('check-up', ...state())).enrolments[1];
   await federation.startAll([3]);
-  expect(await mustSucceed('rotate', '--resume', `--backup=${String(backupId)}`, ...state())).toMatchObject({
+  expect(await mustSucceed('renew', '--resume', `--backup=${String(backupId)}`, ...state())).toMatchObject({
     backupId,
   });
   expect((await mustSucceed('check-up', ...state())).backups).toHaveLength(3);

@@ -53,7 +53,7 @@ it('adds a warning address to a backup, and reports which guardians can send to 
   await waitFor('every guardian to have the address', async () => (await shown()).unknown.length === 0);
   expect(await said('mail', 'show', ...state())).toContain('No guardian can email you');
   const noSender = 'No guardian has confirmed that it can email you';
-  expect(await said('rotate', ...backup())).toContain(noSender);
+  expect(await said('renew', ...backup())).toContain(noSender);
   expect(await said('check-up', ...state())).toContain(noSender);
   await inbox.serve(federation.at(3));
   expect(await said('check-up', ...state())).not.toContain('email');
@@ -64,7 +64,7 @@ it('adds a warning address to a backup, and reports which guardians can send to 
 
 it('keeps the address across a renewal that adds heirs, and a policy with only a phone number', async () => {
   await mustSucceed(
-    'rotate',
+    'renew',
     '--contact',
     '+41 44',
     '--path',

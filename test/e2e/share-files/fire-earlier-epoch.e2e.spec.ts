@@ -77,7 +77,7 @@ it('runs again from the earlier files, and refuses a device or kit of the lost e
   await rebuild(cy, earlier[2]!);
   await reunite(federation.nodes);
   // Printed instructions may have the former name of `restart-all-waits`.
-  for (const { folder } of federation.nodes) await mustSucceed('guardian', 'start-afresh', '--dir', folder);
+  for (const { folder } of federation.nodes) await mustSucceed('guardian', 'restart-all-waits', '--dir', folder);
   const outcomes = async () => [
     await failureOf(join(owners.current.device, inviteVia(kits.earlier, ada.url))),
     await failureOf(join(newDevice(), inviteVia(kits.later, ada.url))),

@@ -9,7 +9,7 @@ import { requireOneStandardInput } from '../input/read-input.js';
 import { joinLines } from '../terminal/safe-terminal.js';
 import { formatTime } from '../terminal/time.js';
 import { chooseOwnBackup, OWN_BACKUP_OPTION, warnIfDeleted } from './choose-backup.js';
-import { askConsent, REFUSE_LOSS_OPTION } from './consent.js';
+import { ACCEPT_LOSS_OPTION, acceptLossField, askConsent } from './consent.js';
 import { warnOfOwnHeir } from './own-heir.js';
 import { nameOf } from './policy.view.js';
 import { fetchUnrestored, unrestoredLines } from './unrestored.js';
@@ -37,14 +37,14 @@ export function addBeneficiaryCommand(program: Command, session: Session): void 
     options: {
       ...STATE_OPTION,
       ...OWN_BACKUP_OPTION,
-      ...REFUSE_LOSS_OPTION,
+      ...ACCEPT_LOSS_OPTION,
       '--add <file>': 'identity file of the person to add (- for stdin)',
       '--remove <file>': 'identity file of the person to remove (- for stdin)',
     },
     schema: z.strictObject({
       state: stateField,
       backup: z.string().optional(),
-      refuseLoss: z.boolean().default(false),
+      acceptLoss: acceptLossField,
       add: z.string().optional(),
       remove: z.string().optional(),
     }),
@@ -77,7 +77,7 @@ export function addBeneficiaryCommand(program: Command, session: Session): void 
         // On a terminal an addition is confirmed too, since it gives someone access.
         const consent = await askConsent(
           { ...preview, needsConsent: preview.needsConsent || terminal.isInteractive },
-          options.refuseLoss && preview.needsConsent ? 'refuse' : 'ask-or-warn',
+          options.acceptLoss,
           terminal,
         );
         const guardians = await changePolicyChecked(context, { ...change, consent });

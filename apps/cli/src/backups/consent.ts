@@ -1,29 +1,15 @@
 import { dayOf, type ChangePreview, type Difference, type UnknownReason } from '@wardkeep/client/internal';
+import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';
 import { joinLines } from '../terminal/safe-terminal.js';
 import type { Terminal } from '../terminal/terminal.js';
 import { formatDuration } from '../terminal/time.js';
 
-export const REFUSE_LOSS_OPTION = {
-  '--refuse-loss': 'fail if anything would be replaced, dropped or loosened, or cannot be compared',
-} as const;
-
 export const ACCEPT_LOSS_OPTION = {
   '--accept-loss': 'go ahead without asking, even if something is replaced, dropped or loosened, or cannot be compared',
 } as const;
 
-/** The response to a change that may lose something. The last two ask on a terminal, and differ only in a script. */
-export type LossRule = 'accept' | 'refuse' | 'ask-or-refuse' | 'ask-or-warn';
-
-/** @throws CliError USAGE if both flags are given */
-export function lossRuleOf(
-  { refuseLoss, acceptLoss = false }: { readonly refuseLoss: boolean; readonly acceptLoss?: boolean },
-  byDefault: LossRule,
-): LossRule {
-  if (refuseLoss && acceptLoss) throw new CliError('USAGE', 'give either --accept-loss or --refuse-loss');
-  if (refuseLoss) return 'refuse';
-  return acceptLoss ? 'accept' : byDefault;
-}
+export const acceptLossField = z.boolean().default(false);
 
 const SUBJECTS: Readonly<Record<Difference['subject'], string>> = {
   contents: 'the secrets of the current version',
@@ -59,7 +45,7 @@ const SUBJECTS: Readonly<Record<Difference['subject'], string>> = {
 };
 
 const REASONS: Readonly<Record<UnknownReason, string>> = {
-  'not-recorded': 'saved by an earlier release or another device',
+  'not-recorded': 'this device has no record of them',
   'heirs-only': 'without memorable information, only seeds and keys can be compared',
   'other-memorable': 'that takes the former memorable information',
   'used-up': 'the rehearsals are used up',
@@ -80,41 +66,41 @@ function lineOf({ change, subject, name, values, reason }: Difference): string {
 }
 
 /**
- * Prints a change's differences, and applies the rule if they need consent.
+ * Prints a change's differences. If they need consent and `--accept-loss` has not given it, asks on a terminal.
  *
  * @returns the consent for the checked call
- * @throws CliError NOT_CONFIRMED
+ * @throws CliError NOT_CONFIRMED, always so in a script
  */
 export async function askConsent(
   { differences, needsConsent, consent }: ChangePreview,
-  onLoss: LossRule,
+  isAccepted: boolean,
   terminal: Terminal,
 ): Promise<string> {
   const heading = needsConsent ? 'Warning: only what you give now will count.' : 'Changes:';
   // The preview leaves its progress line open.
   const start = terminal.showsProgress ? [''] : [];
   if (differences.length > 0) terminal.err(joinLines([...start, heading, ...differences.map(lineOf)]));
-  if (!needsConsent || onLoss === 'accept') return consent;
-  const extras = { differences };
-  if (onLoss === 'ask-or-refuse' && !terminal.isInteractive)
-    throw new CliError('NOT_CONFIRMED', 'nothing was changed: to accept the differences, pass --accept-loss', {
-      extras,
-    });
-  if (onLoss === 'refuse')
-    throw new CliError('NOT_CONFIRMED', 'nothing was changed, because of --refuse-loss', { extras });
-  if (await declines(terminal)) throw new CliError('NOT_CONFIRMED', 'nothing was changed', { extras });
+  if (needsConsent && !isAccepted)
+    await askYes('to accept the differences, pass --accept-loss', terminal, { differences });
   return consent;
 }
 
 /**
- * Warns of a side effect, and asks for consent on a terminal.
+ * Warns of a side effect, and asks for consent as {@link askConsent} does.
  *
- * @throws CliError NOT_CONFIRMED
+ * @param remedy - how a script consents
  */
-export async function confirmSideEffect(warning: string, terminal: Terminal): Promise<void> {
+export async function confirmSideEffect(
+  { warning, remedy }: { readonly warning: string; readonly remedy: string },
+  isAccepted: boolean,
+  terminal: Terminal,
+): Promise<void> {
   terminal.err(joinLines([`Warning: ${warning}`]));
-  if (await declines(terminal)) throw new CliError('NOT_CONFIRMED', 'nothing was changed');
+  if (!isAccepted) await askYes(remedy, terminal);
 }
 
-const declines = async (terminal: Terminal): Promise<boolean> =>
-  terminal.isInteractive && (await terminal.ask('Type yes to sign: ')).trim().toLowerCase() !== 'yes';
+async function askYes(remedy: string, terminal: Terminal, extras = {}): Promise<void> {
+  if (!terminal.isInteractive) throw new CliError('NOT_CONFIRMED', `nothing was changed: ${remedy}`, { extras });
+  if ((await terminal.ask('Type yes to sign: ')).trim().toLowerCase() !== 'yes')
+    throw new CliError('NOT_CONFIRMED', 'nothing was changed', { extras });
+}

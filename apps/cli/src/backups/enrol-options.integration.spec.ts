@@ -44,17 +44,17 @@ describe('when a secret is read from a file', () => {
     expect(secrets).toMatchObject([{ kind: expected }]);
   });
 
-  it.each(['label', 'kind'])('refuses a surplus --%s on a terminal, and warns a script', async (name) => {
+  it.each(['label', 'kind'])('refuses a surplus --%s', async (name) => {
     const options = z.object(backupFields).parse({ identityFile, memorableFile, [name]: ['my', 'wallet'] });
-    const [files, script] = [[write('seed', 'secret')], fakeTerminal()];
-    await expect(readBackup(options, files, fakeTerminal('', []))).rejects.toMatchObject({ code: 'USAGE' });
-    await readBackup(options, files, script);
-    expect(script.said.err).toContain(`Warning: --${name} has 2 values, but --secret-file has 1`);
+    await expect(readBackup(options, [write('seed', 'secret')], fakeTerminal())).rejects.toMatchObject({
+      code: 'USAGE',
+      message: expect.stringContaining(`--${name} has 2 values, but --secret-file has 1`),
+    });
   });
 
-  it.each(['delay', 'approvals'])('refuses --%s for a will on a terminal', async (name) => {
+  it.each(['delay', 'approvals'])('refuses --%s for a will', async (name) => {
     const options = z.object(backupFields).parse({ identityFile, path: 'inheritance', [name]: '3' });
-    await expect(readBackup(options, [write('will', 'secret')], fakeTerminal('', []))).rejects.toThrow(
+    await expect(readBackup(options, [write('will', 'secret')], fakeTerminal())).rejects.toThrow(
       `--${name} is for your own recovery`,
     );
   });

@@ -145,7 +145,7 @@ export async function readBackup(
   const said = policyFile === undefined ? null : await readPolicyFile(policyFile, terminal);
   const openers = options.path ?? before?.openers ?? 'recovery';
   requireConsistentOptions(options, said, openers);
-  checkSurplus(options, { files: files.length, isWill: openers === 'inheritance' }, terminal);
+  checkSurplus(options, { files: files.length, isWill: openers === 'inheritance' });
   const { input: identity } = await readIdentity(identityFile, terminal);
   warnOfOwnHeir(identity, said?.heirs?.executors, terminal);
   const text = openers === 'inheritance' ? null : await readMemorable(memorableFile, terminal, { isNew: true });

@@ -25,14 +25,7 @@ import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js
 import { IDENTITY_HELP } from '../input/identity.js';
 import { enrolledMailLines } from '../notifications/mail.command.js';
 import { chooseOwnBackup, choosePending, OWN_BACKUP_OPTION, pathsOf } from './choose-backup.js';
-import {
-  ACCEPT_LOSS_OPTION,
-  askConsent,
-  confirmSideEffect,
-  type LossRule,
-  lossRuleOf,
-  REFUSE_LOSS_OPTION,
-} from './consent.js';
+import { ACCEPT_LOSS_OPTION, acceptLossField, askConsent, confirmSideEffect } from './consent.js';
 import {
   BACKUP_OPTIONS,
   backupFields,
@@ -62,28 +55,19 @@ const RESUME_OPTION = { '--resume': 'resume an interrupted operation from the st
 const RESUME_HELP =
   'If the command is interrupted or too few guardians are reachable, nothing is lost: --resume finishes it with the secrets, words and conditions that you gave then. Once the guardians are back, check-up also finishes it.';
 const RESUME_READS_NOTHING =
-  '--resume finishes the earlier attempt as it was, and reads no new secret, words or conditions. To save those, renew without --resume';
+  '--resume finishes the earlier attempt as it was, and reads no new secret, words or conditions. Leave those options out, or to save them, leave out --resume';
 
-const RENEWAL_OPTIONS = {
-  ...STATE_OPTION,
-  ...OWN_BACKUP_OPTION,
-  ...BACKUP_OPTIONS,
-  ...LEAVE_TO_OPTION,
-  '--new-memorable': 'replace the memorable information without testing whether it is the same',
-  ...REFUSE_LOSS_OPTION,
-  ...RESUME_OPTION,
-};
 const renewalSchema = z.strictObject({
   state: stateField,
   newMemorable: z.boolean().default(false),
-  refuseLoss: z.boolean().default(false),
+  acceptLoss: acceptLossField,
   leaveTo: z.array(z.string()).default([]),
   backup: z.string().optional(),
   ...backupFields,
   resume: z.boolean().default(false),
 });
 
-/** `enrol`, `renew` and the deprecated `rotate`. */
+/** `enrol` and `renew`. */
 export function addEnrolCommands(program: Command, session: Session): void {
   defineCommand(program, session, {
     usage: 'enrol',
@@ -126,30 +110,23 @@ export function addEnrolCommands(program: Command, session: Session): void {
     usage: 'renew',
     summary: 'replace a backup with a new version, with new keys for every guardian',
     help: `Use it to change the secrets or the memorable information, or after a guardian has lost its part. The old version remains until the new one is committed.\nPass every secret that the backup is to keep. The command lists what changes and, on a terminal, asks before anything is lost. Without a terminal it fails instead, unless you pass --accept-loss. It rehearses the memorable information, so guardians mail you.\nThe policy is unchanged unless you pass --policy-file.\n${IDENTITY_HELP}\n${POLICY_HELP}\n${RESUME_HELP}`,
-    options: { ...RENEWAL_OPTIONS, ...ACCEPT_LOSS_OPTION },
-    schema: renewalSchema.extend({ acceptLoss: z.boolean().default(false) }),
-    run(call) {
-      if (call.options.resume && givesContents(call.options)) throw new CliError('USAGE', RESUME_READS_NOTHING);
-      return renewBackup(call, 'Renewed.', lossRuleOf(call.options, 'ask-or-refuse'));
+    options: {
+      ...STATE_OPTION,
+      ...OWN_BACKUP_OPTION,
+      ...BACKUP_OPTIONS,
+      ...LEAVE_TO_OPTION,
+      '--new-memorable': 'replace the memorable information without testing whether it is the same',
+      ...RESUME_OPTION,
+      ...ACCEPT_LOSS_OPTION,
     },
-  });
-
-  defineCommand(program, session, {
-    usage: 'rotate',
-    summary: 'deprecated: like renew, but without a terminal it only warns of a loss, and goes ahead',
-    options: RENEWAL_OPTIONS,
     schema: renewalSchema,
-    run: (call) => renewBackup(call, 'Rotated.', lossRuleOf(call.options, 'ask-or-warn')),
+    run: renewBackup,
   });
 }
 
-async function renewBackup(
-  call: Call<z.infer<typeof renewalSchema>>,
-  done: string,
-  onLoss: LossRule,
-): Promise<CommandOutcome> {
-  const { state, backup } = call.options;
-  if (call.options.resume) return resume(call, done, backup);
+async function renewBackup(call: Call<z.infer<typeof renewalSchema>>): Promise<CommandOutcome> {
+  const { state, backup, acceptLoss } = call.options;
+  if (call.options.resume) return resume(call, 'Renewed.', backup);
   const files = filesOf(call.options);
   const known = await withDevice(call, state, async (context) => {
     const { federationId, backupId, endsAt, contents } = await chooseOwnBackup(context, backup);
@@ -174,10 +151,10 @@ async function renewBackup(
       const request = { ...left, isNewMemorable: call.options.newMemorable };
       const shares = await inspectVaultShares(context, request);
       const preview = withUntestedPhrase(await previewRenewal(context, request), isPhraseUntested);
-      const consent = await askConsent(preview, onLoss, call.terminal);
+      const consent = await askConsent(preview, acceptLoss, call.terminal);
       const result = await withMail(context, await renew(context, { ...request, consent }));
       const names = (await listNameChanges(context)).length === 0 ? [] : (await showNameChanges(context)).text;
-      const { json, text } = outcome(result, done, input, shares);
+      const { json, text } = outcome(result, 'Renewed.', input, shares);
       return { json: { ...json, differences: preview.differences }, text: [...text, ...names] };
     });
   } finally {
@@ -186,24 +163,26 @@ async function renewBackup(
 }
 
 async function resume(
-  call: Call<{ readonly state?: string | undefined } & SpareOptions>,
+  call: Call<{ readonly state?: string | undefined; readonly acceptLoss?: boolean } & SpareOptions>,
   done: string,
   named?: string,
 ): Promise<CommandOutcome> {
-  const { state, minReceipts, withoutSpare } = call.options;
-  if (givesContents(call.options)) call.terminal.err(`Warning: ${RESUME_READS_NOTHING}\n`);
+  const { state, minReceipts, withoutSpare, acceptLoss = false } = call.options;
+  if (givesContents(call.options)) throw new CliError('USAGE', RESUME_READS_NOTHING);
   const result = await withDevice(call, state, async (context) => {
     const device = await readState(context);
     const pending = choosePending(device, named);
-    if (pending !== undefined && findObstacle(device, pending) === 'deleted')
-      await confirmSideEffect(UNDELETES, call.terminal);
+    if (pending !== undefined && findObstacle(device, pending) === 'deleted') {
+      const remedy = `to undo the deletion, run wardkeep renew --resume --accept-loss --backup=${pending.backupId}`;
+      await confirmSideEffect({ warning: UNDELETES, remedy }, acceptLoss, call.terminal);
+    }
     const resumed = resumeEnrolment(context, pending?.backupId, { minReceipts, withoutSpare });
     return withMail(context, await withSpareAdvice(context, call, resumed, pending));
   });
   return outcome(result, done);
 }
 
-/** Earlier releases did not record the contents, but this command named every backup after its first secret. */
+/** For a stored backup without a record of its contents, which this command named after its first secret. */
 async function labelOf(
   context: ClientContext,
   backupId: string,

@@ -15,7 +15,7 @@ import { mailLines } from '../notifications/mail.command.js';
 import { formatDuration } from '../terminal/time.js';
 import { chooseOwnBackup, OWN_BACKUP_OPTION, pathsOf, warnIfDeleted } from './choose-backup.js';
 import { defineChooseConditions } from './choose-conditions.command.js';
-import { askConsent, lossRuleOf, REFUSE_LOSS_OPTION } from './consent.js';
+import { ACCEPT_LOSS_OPTION, acceptLossField, askConsent } from './consent.js';
 import type { KnownPaths } from './enrol-options.js';
 import { warnOfOwnHeir } from './own-heir.js';
 import { policyFileOf, resolvePolicy } from './policy-conversion.js';
@@ -56,18 +56,18 @@ export function addPolicyCommands(program: Command, session: Session): void {
   defineCommand(group, session, {
     usage: 'set',
     summary: 'change the policy of a backup',
-    help: `Sections that the file omits are unchanged, but a section that it has is replaced whole: start from wardkeep policy show --as-file. On a terminal, the command asks before anything is replaced, dropped or loosened. Stricter conditions apply immediately. Looser ones apply after ${formatDuration(LIMITS.ownerChangeSeconds)} for recovery and ${formatDuration(LIMITS.looserInheritanceSeconds)} for inheritance.\n${POLICY_HELP}`,
+    help: `Sections that the file omits are unchanged, but a section that it has is replaced whole: start from wardkeep policy show --as-file. On a terminal, the command asks before anything is replaced, dropped or loosened. Without a terminal it fails instead, unless you pass --accept-loss. Stricter conditions apply immediately. Looser ones apply after ${formatDuration(LIMITS.ownerChangeSeconds)} for recovery and ${formatDuration(LIMITS.looserInheritanceSeconds)} for inheritance.\n${POLICY_HELP}`,
     options: {
       ...STATE_OPTION,
       ...OWN_BACKUP_OPTION,
-      ...REFUSE_LOSS_OPTION,
+      ...ACCEPT_LOSS_OPTION,
       '--policy-file <file>': 'the new policy (- for stdin)',
     },
     schema: z.strictObject({
       state: stateField,
       backup: z.string().optional(),
       policyFile: z.string(),
-      refuseLoss: z.boolean().default(false),
+      acceptLoss: acceptLossField,
     }),
     async run(call) {
       const { state, backup, policyFile } = call.options;
@@ -87,7 +87,7 @@ export function addPolicyCommands(program: Command, session: Session): void {
         const paths = { ...(recovery && { recovery }), ...(inheritance && { inheritance }) };
         const change = { backupId, federationId, paths, plan };
         const preview = await previewPolicyChange(context, change);
-        const consent = await askConsent(preview, lossRuleOf(call.options, 'ask-or-warn'), call.terminal);
+        const consent = await askConsent(preview, call.options.acceptLoss, call.terminal);
         const guardians = await changePolicyChecked(context, { ...change, consent });
         const own: OwnPolicy = await readPolicy(context, backupId, federationId);
         return {

@@ -43,16 +43,12 @@ interface CommandSpec<O> {
   readonly usage: string;
   /** Description of each argument in `usage`. */
   readonly args?: readonly string[];
-  /** A hidden alias that keeps existing scripts working. */
-  readonly formerName?: string;
   /** One line, lower case. */
   readonly summary: string;
   /** Additional help text. */
   readonly help?: string;
   /** Description of each option by its flags. The schema validates the values. */
   readonly options: Readonly<Record<string, string>>;
-  /** Hidden aliases of options, as `{ '--old': '--new' }`. */
-  readonly formerFlags?: Readonly<Record<string, string>>;
   /** Whether the arguments may include the options of another program. */
   readonly passesOptionsOn?: boolean;
   /** Parses the options under commander's names: `--secret-file` is `secretFile`. */
@@ -70,11 +66,9 @@ export const notesOf = (command: Command): string => NOTES.get(command) ?? '';
 export function defineCommand<O>(parent: Command, session: Session, spec: CommandSpec<O>): void {
   const [name = '', ...placeholders] = spec.usage.split(' ');
   const command = parent.command(name).description(spec.summary);
-  if (spec.formerName !== undefined) command.alias(spec.formerName);
   for (const [at, placeholder] of placeholders.entries()) command.argument(placeholder, spec.args?.[at]);
   for (const [flags, description] of Object.entries(spec.options)) command.addOption(new Option(flags, description));
-  for (const [former, current] of Object.entries(spec.formerFlags ?? {})) addFormerFlag(command, former, current);
-  warnOfRepeats(command, session.terminal);
+  rejectRepeats(command);
   NOTES.set(command, spec.help ?? '');
   command.option('--json', 'print exactly one JSON object on standard output');
   command.addHelpText('after', ['', ...(spec.help === undefined ? [] : [spec.help, '']), EXIT_HELP].join('\n'));
@@ -96,25 +90,16 @@ export function defineCommand<O>(parent: Command, session: Session, spec: Comman
   });
 }
 
-/** Commander keeps the last value of a repeated option. Scripts may rely on that, so it is not an error. */
-function warnOfRepeats(command: Command, terminal: Terminal): void {
+/** Commander would keep the last value of a repeated option, and drop the others. */
+function rejectRepeats(command: Command): void {
   const given = new Map<string, string>();
   for (const option of command.options.filter(({ required, variadic }) => required && !variadic)) {
-    command.on(`option:${option.name()}`, (value: string) => {
-      if ((given.get(option.attributeName()) ?? value) !== value)
-        terminal.err(`Warning: --${option.name()} takes one value, so only the last one counts.\n`);
-      given.set(option.attributeName(), value);
+    const name = option.name();
+    command.on(`option:${name}`, (value: string) => {
+      if ((given.get(name) ?? value) !== value) throw new CliError('USAGE', `--${name} takes one value: give it once`);
+      given.set(name, value);
     });
   }
-}
-
-/** Adds a hidden option that stores its value under the current option's name. */
-function addFormerFlag(command: Command, former: string, current: string): void {
-  const target = command.options.find(({ long }) => long === current);
-  if (target === undefined) throw new Error(`${former} is an alias of the unknown option ${current}`);
-  const alias = new Option(target.flags.replace(current, former), current).hideHelp();
-  alias.attributeName = () => target.attributeName();
-  command.addOption(alias);
 }
 
 /** A base64url id of 16 or 32 bytes, or a prefix of one. */

@@ -9,7 +9,6 @@ import { consoleOf, DIR_OPTION, dirField } from './node-console.js';
 export function addAfterRestoreCommands(group: Command, session: Session): void {
   defineCommand(group, session, {
     usage: 'restart-all-waits',
-    formerName: 'start-afresh',
     summary: 'restart every waiting period, so that a node paused by a restore can release again',
     help: 'Use it when too few guardians kept their records. Owners are warned again and asked to repeat their recent changes, and nothing is released for at least seven days. It does nothing unless the node is paused.',
     options: { ...DIR_OPTION },

@@ -19,7 +19,7 @@ import { LIMITS, type BackupId } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { chooseOwnBackup, OWN_BACKUP_OPTION } from '../backups/choose-backup.js';
-import { confirmSideEffect } from '../backups/consent.js';
+import { acceptLossField, confirmSideEffect } from '../backups/consent.js';
 import { LANGUAGE_OPTION, languageField, mailField } from '../backups/enrol-options.js';
 import { CliError } from '../command/cli-error.js';
 import { defineCommand, type Session, type CommandOutcome } from '../command/define-command.js';
@@ -82,15 +82,25 @@ export function addMailCommands(program: Command, session: Session): void {
       ...OWN_BACKUP_OPTION,
       '--mail <address>': 'email address for warnings',
       ...LANGUAGE_OPTION,
+      '--accept-loss': 'go ahead without asking, even if that ends an unfinished renewal',
     },
-    schema: z.strictObject({ ...fields, mail: mailField, language: languageField.optional() }),
+    schema: z.strictObject({
+      ...fields,
+      mail: mailField,
+      language: languageField.optional(),
+      acceptLoss: acceptLossField,
+    }),
     run: (call) =>
       withDevice(call, call.options.state, async (context) => {
-        const { backup, mail, language } = call.options;
+        const { backup, mail, language, acceptLoss } = call.options;
         const { backupId, federationId } = await chooseOwnBackup(context, backup);
         if (findRenewalAtStake(await readState(context), backupId) !== null)
           await confirmSideEffect(
-            'this ends the unfinished renewal; you will have to run wardkeep renew again.',
+            {
+              warning: 'this ends the unfinished renewal; you will have to run wardkeep renew again.',
+              remedy: 'first run wardkeep renew --resume, or to end the renewal, pass --accept-loss',
+            },
+            acceptLoss,
             call.terminal,
           );
         await changeOwnerContact(context, { backupId, federationId, mail, language });

@@ -58,7 +58,6 @@ async function explainFailure(error: unknown, tried: string | undefined, call: R
     ...(isOneOfSeveral
       ? [`The text was tried only on backup ${id}. If it is for another, name that with --backup.`]
       : []),
-    ...(hasSeveralKeys(report) ? [`Warning: ${SEVERAL_KEYS}`] : []),
     ...restoreLines(report),
   ];
   if (hints.length > 0) call.terminal.err(joinLines(hints));
@@ -68,9 +67,6 @@ async function explainFailure(error: unknown, tried: string | undefined, call: R
 const hasSeveralKeys = (report: ClaimStatusReport): boolean =>
   new Set(openable(report).map(({ madeBy }) => madeBy)).size > 1;
 
-const isNewestInDoubt = async (call: RecoverCall): Promise<boolean> =>
-  (await findStatus(call))?.backups.some(({ isMeant, isDeletionVoid }) => isMeant && isDeletionVoid) === true;
-
 /** Opens one of an owner's backups, or with `--all` the others too, and lists what is left. */
 export async function restoreWith(
   ask: () => Promise<string>,
@@ -79,13 +75,14 @@ export async function restoreWith(
 ): Promise<CommandOutcome> {
   const { all } = call.options;
   let { backup } = call.options;
-  // A script that names no backup gets the newest, as in earlier releases, unless its deletion is void.
-  if (backup === undefined && (all || call.terminal.isInteractive || (await isNewestInDoubt(call)))) {
+  if (backup === undefined) {
     const report = await fetchStatus(call);
     if (hasSeveralKeys(report)) throw new CliError('USAGE', SEVERAL_KEYS);
     backup = openable(report)[0]?.backupId;
     const hasOnlyWills = report.backups.length === 0 && report.wills !== undefined;
-    if (hasOnlyWills || (all && backup === undefined && (report.progress?.restored ?? 0) > 0))
+    const isDone = all && backup === undefined && (report.progress?.restored ?? 0) > 0;
+    // A script that asks for one backup expects its files, so it goes on and fails.
+    if (isDone || (hasOnlyWills && (all || call.terminal.isInteractive)))
       return withProgress({ opened: 0, backups: [], closed: [] }, ['There is no backup to open now.'], report);
     if (backup !== undefined) backup = await chooseFor(await ask(), report, call);
     else if (report.items?.some(({ deletedAt }) => deletedAt !== undefined) === true) {

@@ -145,7 +145,6 @@ export function addReshareCommands(program: Command, session: Session): void {
   defineCommand(group, session, {
     usage: 'abort [id]',
     args: [RESHARE_ARGUMENT],
-    formerName: 'call-off',
     summary: 'vote to abort a reshare in progress (irreversible)',
     help: `The reshare is aborted once an approval quorum has voted to abort, unless it has already been decided.`,
     options: { ...DIR_OPTION },

@@ -24,7 +24,6 @@ export function addSettleCommand(group: Command, session: Session): void {
       '--allow-conflict': 'sign even though other guardians chose differently; the reshare may then never be settled',
       '--yes': 'sign without asking for confirmation',
     },
-    formerFlags: { '--differing': '--allow-conflict' },
     schema: z.strictObject({
       dir: dirField,
       nothingChanges: z.boolean().default(false),

@@ -34,7 +34,6 @@ export function addKeySourceCommands(guardian: Command, session: Session): void 
       '--current-file <file>': 'the current passphrase or unseal keys, one per line (- for stdin; prompts if omitted)',
       '--passphrase-file <file>': 'the new passphrase, as one line of plain text (- for stdin; prompts if omitted)',
     },
-    formerFlags: { '--present-file': '--current-file' },
     schema: z.strictObject({
       dir: dirField,
       count: keyCount.optional(),
