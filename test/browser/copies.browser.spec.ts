@@ -207,9 +207,7 @@ describeWith(['rclone', 'weed'], 'when a guardian looks after her copies on a ph
     const drilledAt = async (): Promise<number> => (await copiesOf(federation.at(1))).sheet!.drilledAt;
     const before = await drilledAt();
     const isAsked = async (): Promise<boolean> =>
-      (await federation.at(1).get('/admin/v1/conditions?version=3')).raised.some(
-        ({ id }: { id: string }) => id === 'drill-due',
-      );
+      (await federation.at(1).get('/admin/v1/conditions')).raised.some(({ id }: { id: string }) => id === 'drill-due');
     expect(await isAsked()).toBe(false);
     await page.close();
     await new SharedTime(federation).pass(366 * 86_400_000);

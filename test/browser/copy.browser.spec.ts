@@ -21,9 +21,6 @@ test('Copy shows the text, selected, where the browser has no clipboard, as with
     );
     const { card } = await node.get('/admin/v1/card');
     expect(selected).toBe(encodeCardCode(parseCardBundle(card)));
-    await page.getByText('If they cannot add it').click();
-    await page.getByRole('button', { name: 'Copy for an older version' }).click();
-    expect(await field.nth(1).inputValue()).toBe(card);
   } finally {
     await browser.close();
     await world.close();

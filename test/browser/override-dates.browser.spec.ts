@@ -205,7 +205,7 @@ describe('when the owner reported a theft, recovered, and died before she chose 
     await openAs(1, '/cases?show=vote');
     const row = page.getByRole('row').filter({ has: page.locator(`a[href$="${heirsId}"]`) });
     await expect(row.getByText('disputed', { exact: true })).toBeVisible();
-    await expect(row.getByText('owner key in doubt')).toBeVisible();
+    await expect(row.getByText('question about a key')).toBeVisible();
     await reviewer.look(page, 'question-inbox');
     await row.getByRole('link').click();
     await expectTitle('The owner reported this key stolen');

@@ -1,5 +1,5 @@
 /** Derives the playground's current step from a guardian's cases. */
-import { type CaseStage, type CaseSummary, progressOfCase } from '@wardkeep/operator';
+import type { CaseStage, CaseSummary } from '@wardkeep/operator';
 import type { StepsDone } from './views.js';
 
 /** Of a claim's four steps: opening it, the approvals, the wait and the release. After a closed claim, the phone offers another. */
@@ -21,5 +21,5 @@ const CLAIM_STEPS_DONE: Readonly<Record<CaseStage, StepsDone>> = {
 /** @param cases - newest first */
 export function claimStepsDone(cases: readonly CaseSummary[], kind: CaseSummary['kind']): StepsDone {
   const newest = cases.find((each) => each.kind === kind && !each.practice);
-  return newest === undefined ? 0 : CLAIM_STEPS_DONE[progressOfCase(newest).stage];
+  return newest === undefined ? 0 : CLAIM_STEPS_DONE[newest.progress.stage];
 }

@@ -1,5 +1,5 @@
 /** The playground's buttons. Each returns a sentence about what it did. Guardians act through their consoles, as operators could. */
-import { type CaseView, progressOfCase } from '@wardkeep/operator';
+import type { CaseView } from '@wardkeep/operator';
 import { until } from '../demo/dev-federation.js';
 import type { DevNode } from '../demo/dev-node.js';
 import { ignoreCodes } from '../e2e/harness/wait.js';
@@ -102,7 +102,7 @@ export function shortcuts(stage: Stage): Record<string, () => Promise<string>> {
     },
     async skip() {
       const cases = (await Promise.all([first, ...others(true)].map(liveCases))).flat();
-      const end = Math.max(...cases.map((each) => progressOfCase(each).waitEndsAt ?? 0));
+      const end = Math.max(...cases.map((each) => each.progress.waitEndsAt ?? 0));
       if (end <= clock.now()) return 'No claim is waiting. A wait begins once enough guardians have approved.';
       const days = Math.ceil((end - clock.now()) / 86_400_000);
       clock.skipTo(end + MARGIN_MS);

@@ -1,12 +1,5 @@
 /** docs/reference/conditions.md, from the list of health conditions. */
 import { CONDITION_IDS, CONDITIONS } from '@wardkeep/operator';
-import {
-  VERSION_2_CONDITION_IDS,
-  VERSION_3_CONDITION_IDS,
-  VERSION_4_CONDITION_IDS,
-  VERSION_5_CONDITION_IDS,
-  VERSION_6_CONDITION_IDS,
-} from '@wardkeep/operator';
 import { code, page, table } from './markdown.js';
 import { describe, getDeclaration, nameOf, propertiesOf } from './source.js';
 
@@ -23,13 +16,8 @@ export function conditionsPage(): string {
   return page(
     'Health conditions',
     'A node checks these conditions every 30 seconds. They appear in the admin app, in `wardkeep guardian status` and at ' +
-      '`GET /admin/v1/conditions?version=6`. Operators get an email, an ntfy message and a [webhook](webhooks.md#condition-events) when one is raised and ' +
+      '`GET /admin/v1/conditions`. Operators get an email, an ntfy message and a [webhook](webhooks.md#condition-events) when one is raised and ' +
       'when it clears.',
-    `Without the query, the route omits ${VERSION_2_CONDITION_IDS.map((id) => code(id)).join(', ')}, which programs before 0.7.0 reject. ` +
-      `Below version 3, it omits ${VERSION_3_CONDITION_IDS.map((id) => code(id)).join(', ')}, which programs before 0.11.0 reject. ` +
-      `Below version 4, it omits ${VERSION_4_CONDITION_IDS.map((id) => code(id)).join(', ')}, ` +
-      `below version 5 ${VERSION_5_CONDITION_IDS.map((id) => code(id)).join(', ')}, ` +
-      `and below version 6 ${VERSION_6_CONDITION_IDS.map((id) => code(id)).join(', ')}.`,
     'A condition is **pending** while its cause is present, and **raised** once the cause has lasted for the time below. A node ' +
       'raises nothing in its first ten minutes. A raised condition clears when its cause has been gone for the second time below.',
     table(

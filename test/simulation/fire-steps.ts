@@ -69,7 +69,7 @@ export const isMailed = (address: string, text: string) => async (life: Life) =>
 export const shows = (condition: string, count: number) => async (life: Life) => {
   let found = 0;
   for (const guardian of life.federation.up) {
-    const { raised, pending } = await guardian.operate('GET', '/conditions?version=4');
+    const { raised, pending } = await guardian.operate('GET', '/conditions');
     found += [...raised, ...pending].filter(({ id }) => id === condition).length;
   }
   if (found !== count) life.fail('status', `${found} guardians show ${condition}, and not ${count}`);

@@ -31,7 +31,7 @@ const withoutSpare =
     const told = backups.filter(({ hasNoSpare }) => hasNoSpare).length;
     if (told !== expected) life.fail('check-up', `it reports ${told} items without a spare, and not ${expected}`);
     for (const guardian of up) {
-      const { raised, pending } = await guardian.operate('GET', '/conditions?version=4');
+      const { raised, pending } = await guardian.operate('GET', '/conditions');
       const shown = [...raised, ...pending].find(({ id }) => id === 'no-spare')?.count ?? 0;
       if (shown !== expected) life.fail('conditions', `${guardian.name} shows ${shown} items without a spare`);
     }

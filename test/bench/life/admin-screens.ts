@@ -10,7 +10,7 @@ type Requests = Partial<Record<AdminRoute, string>>;
 const FRAME: Requests = {
   card: '',
   federation: '',
-  conditions: '?version=6',
+  conditions: '',
   outlook: '',
   firstRun: '',
   restoreReview: '',
@@ -22,7 +22,7 @@ const FRAME: Requests = {
 /** `HealthPage`, besides `members`. */
 const HEALTH: Requests = {
   federation: '',
-  conditions: '?version=6',
+  conditions: '',
   backupHealth: '',
   survival: '',
   outlook: '',

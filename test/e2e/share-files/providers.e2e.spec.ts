@@ -85,10 +85,10 @@ describeWith(['rclone'], 'a node with the storage of a provider', () => {
     await expect(check(node, wrong)).rejects.toMatchObject({ code: 'STORAGE_BUCKET_IN_ENDPOINT' });
   });
 
-  it("reports a WebDAV server's size limit as STORAGE_FILE_TOO_LARGE, beside the released code", async () => {
+  it("reports a WebDAV server's size limit as STORAGE_FILE_TOO_LARGE", async () => {
     const { server, node } = await start(startLimitedWebdav(1000));
     await expect(setUpCopies(node, server.form(FOLDER))).rejects.toThrow('no copy was made');
-    expect((await copiesOf(node)).problem).toMatchObject({ code: 'STORAGE_FULL', cause: 'STORAGE_FILE_TOO_LARGE' });
+    expect((await copiesOf(node)).problem).toMatchObject({ code: 'STORAGE_FILE_TOO_LARGE' });
     expect((await survivalOf(node)).trash.isSeen).toBe(false);
   });
 

@@ -1,7 +1,7 @@
 // The world of real nodes and the real client.
 import { openClaim, readState, withdrawClaim } from '@wardkeep/client/internal';
 import { type SigningKey, signingKeyPairFromSeed } from '@wardkeep/crypto/internal';
-import { buildAttemptRequest, CLAIM_GIVEN_UP, encodeBodyWhole } from '@wardkeep/protocol/internal';
+import { buildAttemptRequest, encodeBodyWhole } from '@wardkeep/protocol/internal';
 import type { FederationId, SealedConfig, StatementId } from '@wardkeep/protocol/internal';
 import type { Federation } from '../../simulation/world/federation.js';
 import type { Guardian } from '../../simulation/world/guardian.js';
@@ -89,7 +89,7 @@ export class NodeWorld implements World {
 
   async end(claim: Claim, how: Ending): Promise<void> {
     if (how === 'withdrawn') await this.#settled(withdrawClaim(await this.#devices.get(claim.id)));
-    else await this.#operators.reject(claim, how === 'given up' ? CLAIM_GIVEN_UP : undefined);
+    else await this.#operators.reject(claim, how === 'given up' ? { kind: 'given-up' } : undefined);
     this.#ended.add(claim);
   }
 

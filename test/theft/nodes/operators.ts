@@ -102,7 +102,7 @@ export class Operators {
 
   async tasks(claim: Claim): Promise<Task[]> {
     const { progress, keyQuestions = [] } = await this.read(claim);
-    if (progress!.tasks.every(({ kind }) => kind !== 'override' && kind !== 'revoke-override')) return [];
+    if (progress.tasks.every(({ kind }) => kind !== 'question')) return [];
     return keyQuestions.map(({ kind, ownerKey, since, proposesAdoption }) => {
       const key = this.#keyNamed(ownerKey);
       return proposesAdoption ? { kind: 'adopt', key, since: since! } : { kind, key };
@@ -117,7 +117,7 @@ export class Operators {
       const [item] = [...this.devices.backupIds].find(([, id]) => id === backupId)!;
       effects.set(item, { removed: peopleIn(removed), restored: peopleIn(restored), undoesDeletion });
     }
-    return { asksForFormerNames: history.hasOtherNames === true, effects };
+    return { asksForFormerNames: history.hasOtherNames, effects };
   }
 
   async override(claim: Claim, key: string, since: number): Promise<boolean> {

@@ -116,7 +116,7 @@ class RulesWorld implements World {
   end(claim: Claim, how: Ending): void {
     const [stored, now] = [this.#stored(claim), this.#step()];
     if (how === 'withdrawn') stored.isWithdrawn = true;
-    else stored.vote('reject', now, how === 'given up' ? rules.CLAIM_GIVEN_UP : undefined);
+    else stored.vote('reject', now, how === 'given up' ? rules.FIXED_REASONS['given-up'] : undefined);
     this.#node.settle(stored);
   }
 

@@ -5,7 +5,7 @@ export function useGuardianKeys(): ReadonlyMap<number, ReadonlySet<string>> | nu
   const history = useAdminQuery('configHistory').data;
   if (history === undefined) return null;
   const keys = new Map<number, Set<string>>();
-  const signers = [...history.configs.flatMap(({ guardians }) => guardians), ...(history.instances ?? [])];
+  const signers = [...history.configs.flatMap(({ guardians }) => guardians), ...history.instances];
   for (const { index, signingKey } of signers) keys.set(index, (keys.get(index) ?? new Set()).add(signingKey));
   return keys;
 }

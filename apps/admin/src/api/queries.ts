@@ -51,7 +51,7 @@ export const useCard = (): UseQueryResult<CardResponse> => useAdminQuery('card')
 export const useFederation = (everyMs?: number): UseQueryResult<FederationStatus> =>
   useAdminQuery('federation', everyMs === undefined ? {} : { everyMs });
 export const useConditions = (everyMs = 30_000): UseQueryResult<ConditionsResponse> =>
-  useAdminQuery('conditions', { everyMs, query: { version: 6 } });
+  useAdminQuery('conditions', { everyMs });
 export const useOutlook = (everyMs?: number): UseQueryResult<OutlookResponse> =>
   useAdminQuery('outlook', everyMs === undefined ? {} : { everyMs });
 export const useCase = (claimId: string): UseQueryResult<CaseView> => useAdminQuery('case', { params: { claimId } });

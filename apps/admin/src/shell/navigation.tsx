@@ -43,7 +43,7 @@ function ShareFileAge(): React.JSX.Element | null {
       </Link>
     );
   }
-  const { last, kept = null } = files;
+  const { last, kept } = files;
   const missing = last === null ? t('shareFiles.ageNone') : t('shareFiles.ageNotKept');
   const age = kept === null ? missing : t('shareFiles.age', { date: format.date(kept.at) });
   const isStale = [...raised, ...pending].some(({ id }) => id === 'stale-share-file');
@@ -80,7 +80,7 @@ export function Navigation(props: { readonly isOpen: boolean; readonly role: Ope
   useCaseNotices(todo);
   const { federation, founding } = useAttention(props.role);
   const waiting: Readonly<Record<string, number>> = {
-    '/cases': todo?.groups?.todo ?? 0,
+    '/cases': todo?.groups.todo ?? 0,
     '/conditions': useProblemCount(),
     '/federation': federation,
     '/founding': founding,

@@ -2,22 +2,11 @@ import { setTimeout } from 'node:timers/promises';
 import type { BackupHealthResponse } from '@wardkeep/operator';
 import type { Command } from 'commander';
 import { z } from 'zod';
-import { NodeError } from '../command/cli-error.js';
 import { defineCommand, type Session } from '../command/define-command.js';
-import { type NodeConsole, DIR_OPTION, dirField, consoleOf } from '../node/node-console.js';
+import { DIR_OPTION, dirField, consoleOf } from '../node/node-console.js';
 import { healthLines, repairLines } from './health.view.js';
 
 const POLL_MS = 500;
-
-/** @returns Null for a node that still runs a release without scrub. */
-export async function findBackupHealth(node: NodeConsole): Promise<BackupHealthResponse | null> {
-  try {
-    return await node.send('backupHealth');
-  } catch (error) {
-    if (error instanceof NodeError && error.code === 'NOT_FOUND') return null;
-    throw error;
-  }
-}
 
 /** `guardian scrub|repair`. */
 export function addHealthCommands(group: Command, session: Session): void {

@@ -7,6 +7,7 @@ const repair: BackupHealthResponse['repair'] = {
   isAutomatic: false,
   automaticAt: null,
   waitingFor: [],
+  agreedBy: [],
   problem: null,
 };
 const EMPTY: BackupHealthResponse = {
@@ -15,6 +16,7 @@ const EMPTY: BackupHealthResponse = {
   damaged: { backups: 0, evidence: 0 },
   incompleteRecords: 0,
   replication: null,
+  uncompared: 0,
   repair,
 };
 

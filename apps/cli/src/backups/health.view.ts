@@ -15,7 +15,7 @@ export function healthLines({
   damaged,
   incompleteRecords,
   replication,
-  uncompared = 0,
+  uncompared,
   repair,
 }: BackupHealthResponse): string[] {
   return [
@@ -65,7 +65,7 @@ export function repairLines({
   stage,
   automaticAt,
   waitingFor,
-  agreedBy = [],
+  agreedBy,
   problem,
 }: BackupHealthResponse['repair']): string[] {
   switch (stage) {

@@ -1,14 +1,12 @@
 import {
   type CaseStage,
   type CaseSummary,
-  type CaseTaskKind,
   type CaseView,
   findLookupGap,
-  isOpenQuestion,
-  type KeyQuestionView,
   knownWaitEnd,
   type LookupGap,
-  progressOfCase,
+  type TaskView,
+  topicNameOf,
 } from '@wardkeep/operator';
 import { table } from '../terminal/table.js';
 import { awaitedLine } from '../claims/awaited.view.js';
@@ -27,12 +25,16 @@ const STAGES: Readonly<Partial<Record<CaseStage, string>>> = {
   ready: 'The waiting period is over, and the claimant can collect',
 };
 
-const TASKS: Readonly<Record<CaseTaskKind, string>> = {
+const TASKS: Readonly<Record<ReturnType<typeof topicNameOf>, string>> = {
   objection: 'URGENT: verify who objects to this claim, then decide',
   admit: 'admit the claim, if the claimant contacts you',
   vote: 'vote',
   'check-death': 'verify the death from more than a copy',
   'confirm-name': 'ask for proof of a name of the deceased that is not searched yet',
+  dispute: 'find out whether a reported theft of the owner key was real',
+  'late-change': 'find out why the owner key was used after the death',
+  'other-name': 'find out who has used an owner key that was reported stolen under another name',
+  'unused-report': 'decide whether the override of this ended claim should stand',
   'revoke-override': 'decide whether an override is wrong, or starts too early',
   override: 'find out whether someone else has used the owner key',
   match: 'match the backups',
@@ -59,25 +61,24 @@ export function noBackupText(view: CaseView): string {
 
 /** An owner can veto heirs before their claim's status shows it. */
 export function statusOf(summary: CaseSummary): string {
-  const { stage, isDisputed } = progressOfCase(summary);
+  const { stage, isDisputed } = summary.progress;
   if (stage !== 'vetoed') return summary.status;
   return isDisputed === true ? 'disputed' : 'vetoed';
 }
 
 /** Describes the claim's stage and this guardian's tasks. */
 export function stageLines(summary: CaseSummary): string[] {
-  const { stage, tasks, hasVeto, isDisputed } = progressOfCase(summary);
+  const { stage, tasks, hasVeto, isDisputed } = summary.progress;
   const waitEndsAt = knownWaitEnd(summary);
   const partly = isDisputed === true ? 'One of the backups is disputed' : 'An owner has vetoed one of the backups';
-  // A node of an earlier release does not say what an approved claim is waiting for.
-  const isUnknown = summary.progress === undefined || (stage === 'approved' && findLookupGap(summary) !== null);
+  const isUnknown = stage === 'approved' && findLookupGap(summary) !== null;
   const meaning = isUnknown ? undefined : STAGES[stage];
   return [
     ...(meaning === undefined ? [] : [meaning]),
     ...(waitEndsAt === null ? [] : [`The waiting period ends ${formatTime(waitEndsAt)}`]),
     ...(summary.awaitedGuardians === undefined ? [] : [awaitedLine(summary.awaitedGuardians)]),
     ...(hasVeto && stage !== 'vetoed' ? [partly] : []),
-    ...tasks.map(({ kind }) => `TO DO: ${TASKS[kind]}`),
+    ...tasks.map((task) => `TO DO: ${TASKS[topicNameOf(task)]}`),
   ].map((line) => `  ${line}`);
 }
 
@@ -85,25 +86,14 @@ const MET = '--identity-file F --method in-person --document passport';
 
 /** The commands for this guardian's tasks. */
 export function nextStepLines(view: CaseView): string[] {
-  const steps = progressOfCase(view).tasks.flatMap(({ kind, backupIds }) => stepsOf(kind, backupIds, view));
+  const steps = view.progress.tasks.flatMap((task) => stepsOf(task, view));
   const distinct = new Map(steps.map(([advice = '', ...command]) => [command.join(), { advice, command }]));
   return [...distinct.values()].flatMap(({ advice, command }) => ['', advice, ...table(command.map((line) => [line]))]);
 }
 
-const askedOn = ({ keyQuestions = [] }: CaseView, backupIds: readonly string[]): KeyQuestionView[] =>
-  keyQuestions.filter((each) => isOpenQuestion(each) && each.backupIds.some((id) => backupIds.includes(id)));
-
-/** An item without a question has the task because a colleague has begun an override. */
-function keySteps(view: CaseView, backupIds: readonly string[], named: string): string[][] {
-  const begun = backupIds.filter((id) => view.ownDecision !== null && askedOn(view, [id]).length === 0);
-  return [
-    ...askedOn(view, backupIds).flatMap((each) => questionSteps(each, view, named, MET)),
-    ...overrideSteps(view, begun, `${named} ${MET}`),
-  ];
-}
-
 /** @returns For each step, a sentence and the lines of its command. */
-function stepsOf(kind: CaseTaskKind, backupIds: readonly string[], view: CaseView): string[][] {
+function stepsOf(task: TaskView, view: CaseView): string[][] {
+  const { backupIds } = task;
   const named = `"${view.words.join(' ')}"`;
   const approve =
     view.heirs === null
@@ -116,7 +106,7 @@ function stepsOf(kind: CaseTaskKind, backupIds: readonly string[], view: CaseVie
           `wardkeep case approve ${named} ${MET} \\`,
           `  --deceased-file ${view.heirs.names.map(() => 'F').join(' ')} --date-of-death YYYY-MM-DD --death-check register --independent`,
         ];
-  switch (kind) {
+  switch (task.kind) {
     case 'objection':
       return objectionSteps(view, named);
     case 'admit':
@@ -143,13 +133,20 @@ function stepsOf(kind: CaseTaskKind, backupIds: readonly string[], view: CaseVie
           `wardkeep case confirm-name ${named} --deceased-file F --name-proof marriage-certificate`,
         ],
       ];
-    case 'override':
-      return [...(view.ownDecision === null ? [approve] : []), ...keySteps(view, backupIds, named)];
-    case 'revoke-override':
+    case 'question':
       return [
-        ...revocationSteps(view, named),
-        ...askedOn(view, backupIds).flatMap((each) => questionSteps(each, view, named, MET)),
+        ...(view.ownDecision === null && task.question !== 'unused-report' ? [approve] : []),
+        ...(view.keyQuestions ?? [])
+          .filter(({ kind, isOpen }) => isOpen && kind === task.question)
+          .flatMap((each) => questionSteps(each, view, named, MET)),
       ];
+    case 'override':
+      return [
+        ...(view.ownDecision === null ? [approve] : []),
+        ...overrideSteps(view, view.ownDecision === null ? [] : backupIds, `${named} ${MET}`),
+      ];
+    case 'revoke-override':
+      return revocationSteps(view, named);
     case 'match-will':
       return backupIds.map((id) => [
         'Meet the claimant again. If the will is theirs:',

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { makeFolder } from '@wardkeep/client/internal/make-folder';
 import { decodeBase64url } from '@wardkeep/crypto/internal';
 import { CASE_FILTERS, hasUnusedOverride } from '@wardkeep/operator';
-import { CLAIM_GIVEN_UP, VOTE_REASONS } from '@wardkeep/protocol/internal';
+import { VOTE_REASONS } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { defineCommand, oneOf, wholeNumber, type Session, type CommandOutcome } from '../command/define-command.js';
@@ -102,7 +102,6 @@ export function addCaseCommands(program: Command, session: Session): void {
     summary: 'approve a claim after meeting the claimant, checking their documents and hearing the verification words',
     help: IDENTITY_HELP,
     options: { ...DIR_OPTION, ...MEETING_OPTIONS, ...DEATH_OPTIONS },
-    formerFlags: { '--dead-file': '--deceased-file' },
     schema: z.strictObject({
       dir: dirField,
       ...meetingFields,
@@ -160,7 +159,7 @@ export function addCaseCommands(program: Command, session: Session): void {
       const view = await reviewCase(node, claim, terminal);
       const { claimId } = view;
       if (kind !== 'given-up' && hasUnusedOverride(view)) terminal.err(joinLines(OVERRIDE_STAYS));
-      const reason = kind === 'given-up' ? CLAIM_GIVEN_UP : kind && { kind, text: note };
+      const reason = kind === 'given-up' ? { kind } : kind && { kind, text: note };
       return caseOutcome(
         await node.send('vote', {
           params: { claimId },

@@ -7,15 +7,17 @@ const [FEDERATIONS, OWNERS] = [Date.UTC(2031, 0, 3), Date.UTC(2031, 0, 20)];
 const BACKUP = {
   ...{ backupId: 'b1', manifestId: 'm1', backupVersion: 1, committedAt: 0, status: 'waiting', releasableAt: OWNERS },
   ...{ guesses: { left: 0, limit: 10 }, overriddenAt: null, contact: null, heirs: null, approvalsNeeded: 3 },
+  ...{ enrolledAt: 0, firstEnrolledAt: 0, renamedAt: null, deletedAt: null },
 };
 
-function caseOf(progress: object | null, changes: object = {}): CaseView {
+function caseOf(progress: object, changes: object = {}): CaseView {
   return {
     ...{ claimId: 'id', kind: 'recovery', words: ['a', 'b'], status: 'approved', identityStatus: 'matches', name: 'X' },
     ...{ approvals: 2, approvalsNeeded: 2, rejections: 0, ownDecision: 'approve', openedAt: 0, expiresAt: OWNERS * 2 },
     ...{ identity: null, heirs: null, delayEndsAt: FEDERATIONS, holdsBackup: true, backups: [BACKUP] },
     ...{ votes: [], overrides: [], unlocks: [], earlierClaims: [], equivocations: [] },
-    ...(progress && { progress: { tasks: [], waitEndsAt: null, hasVeto: false, ...progress } }),
+    ...{ contestedClaims: [], contradictions: [], objections: [], otherSpellings: [] },
+    progress: { stage: 'approved', tasks: [], waitEndsAt: null, hasVeto: false, ...progress },
     ...changes,
   } as unknown as CaseView;
 }
@@ -29,8 +31,13 @@ describe('when a case is printed', () => {
   });
 
   it.each([true, false])('shows the first enrolment and a deletion (in effect: %s)', (isSuperseded) => {
-    const history = { enrolledAt: FEDERATIONS, deletedAt: OWNERS, unclaimable: isSuperseded ? 'deleted' : null };
-    const text = shown(caseOf(null, { backups: [{ ...BACKUP, ...history, isSuperseded }] }));
+    const history = {
+      enrolledAt: FEDERATIONS,
+      firstEnrolledAt: FEDERATIONS,
+      deletedAt: OWNERS,
+      unclaimable: isSuperseded ? 'deleted' : null,
+    };
+    const text = shown(caseOf({}, { backups: [{ ...BACKUP, ...history, isSuperseded }] }));
     expect(text).toContain(`first enrolled ${formatTime(FEDERATIONS)}\n`);
     expect(text).toContain(`DELETED with the owner key ${formatTime(OWNERS)}`);
     expect(text).not.toContain('replaced');
@@ -55,21 +62,19 @@ describe('when a case is printed', () => {
 
   it("does not say that a newer version replaced a thief's", () => {
     const passedOver = { ...BACKUP, backupVersion: 2, isSuperseded: true, unclaimable: 'replaced' };
-    expect(shown(caseOf(null, { backups: [BACKUP, passedOver] }))).toMatch(
-      /version 2 .*: no longer the current version/,
-    );
+    expect(shown(caseOf({}, { backups: [BACKUP, passedOver] }))).toMatch(/version 2 .*: no longer the current version/);
   });
 
   it('does not call an heir struck out whom the owner has named again', () => {
     const named = [{ digest: 'd', identity: { display: 'CARA' }, namedAt: OWNERS, suspectChange: 'removed' }];
     const unset = { missing: null, waitsUntil: null, bouncedAt: null, facts: null, instruction: null, invite: null };
     const heirs = { ...unset, named, together: 1, papers: [], informed: [] };
-    const text = shown(caseOf(null, { backups: [{ ...BACKUP, heirs }] }));
+    const text = shown(caseOf({}, { backups: [{ ...BACKUP, heirs }] }));
     expect(text).toMatch(/for 1 \(left out of other conditions.*for this version.*\n +CARA was last named/);
   });
 
   it('shows both dates of a renamed backup', () => {
-    const text = shown(caseOf(null, { backups: [{ ...BACKUP, firstEnrolledAt: FEDERATIONS, enrolledAt: OWNERS }] }));
+    const text = shown(caseOf({}, { backups: [{ ...BACKUP, firstEnrolledAt: FEDERATIONS, enrolledAt: OWNERS }] }));
     expect(text).toContain(
       `first enrolled ${formatTime(FEDERATIONS)} under ANOTHER NAME; renamed ${formatTime(OWNERS)}`,
     );
@@ -94,11 +99,6 @@ describe('when a case is printed', () => {
       'wardkeep case unlock "a b" --backup=b1 --limit 15',
     ]);
   });
-
-  it('falls back to needsVote for a node of an earlier release, and infers no other task', () => {
-    expect(shown(caseOf(null, { status: 'open', needsVote: true, ownDecision: null }))).toContain('case approve');
-    expect(shown(caseOf(null))).not.toContain('no backup');
-  });
 });
 
 describe('when a case has a question about a key', () => {
@@ -109,7 +109,7 @@ describe('when a case has a question about a key', () => {
   const asked = (changes: object): string =>
     shown(
       caseOf(
-        { stage: 'waiting', tasks: [{ kind: 'override', backupIds: ['b1'] }] },
+        { stage: 'waiting', tasks: [{ kind: 'question', question: 'dispute', backupIds: ['b1'] }] },
         { keyQuestions: [{ ...question, ...changes }] },
       ),
     );

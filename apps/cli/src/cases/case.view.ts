@@ -42,7 +42,7 @@ export function caseLines(view: CaseView, histories?: QuestionHistories): string
     `  ${isOfHeirs ? 'Heirs of' : 'Claims to be'}: ${identity?.display ?? '(not readable)'}${warningOf(view)}`,
     ...(isOfHeirs ? heirsCaseLines(view) : [`  Contact: ${parseClaimContact(identity?.contact ?? '-').text}`]),
     `  Opened ${formatTime(view.openedAt)}${isFinalClaimStatus(view.status) ? '' : `, expires ${formatTime(view.expiresAt)}`}`,
-    ...(view.otherSpellings ?? []).map(
+    ...view.otherSpellings.map(
       ({ words, identity: other }) =>
         `  Also claimed as ${nameOf(other)}. If this claimant reads you "${words.join(' ')}", approve that case too, with --same-name.`,
     ),
@@ -99,7 +99,7 @@ const UNCLAIMABLE = Object.freeze({
 });
 
 function historyLines(backup: CaseBackup): string[] {
-  const { deletedAt = null, renamedAt = null, isSuperseded } = backup;
+  const { deletedAt, renamedAt, isSuperseded } = backup;
   const effect = isSuperseded ? 'only an override can undo that' : 'this claim can still open it';
   return [
     ...enrolmentLines(backup).map((line) => `    ${line}`),

@@ -13,7 +13,7 @@ function describeAct({ kind, name = '', reason }: ContestedClaim['acts'][number]
 }
 
 /** Says who acted against the other claims on this person. Their status alone would not tell, once they have ended. */
-export function contestedLines({ contestedClaims = [] }: CaseView): string[] {
+export function contestedLines({ contestedClaims }: CaseView): string[] {
   if (contestedClaims.length === 0) return [];
   return [
     'WARNING: another claim on this person was stopped, paused or rejected. That does not block this one, so find out why before you approve.',

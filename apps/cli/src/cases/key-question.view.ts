@@ -1,11 +1,11 @@
 /** The questions about an owner key that the rules leave to guardians. `test/theft/guardians.ts` assumes that they follow this advice. */
-import { type CaseView, effectOfDate, isOpenQuestion, type KeyHistory, type KeyQuestionView } from '@wardkeep/operator';
+import { type CaseView, effectOfDate, type KeyHistory, type KeyQuestionView } from '@wardkeep/operator';
 import { EARLIEST_ZONE_MS } from '@wardkeep/protocol/internal';
 import { formatTime } from '../terminal/time.js';
 import { actLines, heirsAtDateLines } from './override.view.js';
 
 /** By the id of the question. */
-export type QuestionHistories = ReadonlyMap<string, KeyHistory | null>;
+export type QuestionHistories = ReadonlyMap<string, KeyHistory>;
 
 const TEXTS = Object.freeze({
   adopt: [
@@ -43,7 +43,7 @@ function topicOf({ kind, claimId, proposesAdoption }: KeyQuestionView, view: Cas
 
 /** An answered question about another name stays a warning, because only the guardians' match keeps a thief from that item. */
 export const shownQuestions = ({ keyQuestions = [] }: CaseView): KeyQuestionView[] =>
-  keyQuestions.filter((each) => isOpenQuestion(each) || each.kind === 'other-name');
+  keyQuestions.filter((each) => each.isOpen || each.kind === 'other-name');
 
 function sinceLines({ kind, since, proposesAdoption }: KeyQuestionView, history: KeyHistory): string[] {
   // A day of death has no time zone.
@@ -69,7 +69,7 @@ export function questionLines(question: KeyQuestionView, view: CaseView, histori
     ...(history === null ? [] : sinceLines(question, history)),
     advice,
   ];
-  return [`${isOpenQuestion(question) ? 'QUESTION' : 'WARNING'}: ${what}`, ...details.map((line) => `  ${line}`)];
+  return [`${question.isOpen ? 'QUESTION' : 'WARNING'}: ${what}`, ...details.map((line) => `  ${line}`)];
 }
 
 const WHEN_TO_OVERRIDE = Object.freeze({

@@ -2,7 +2,7 @@ import type { CaseView } from '@wardkeep/operator';
 import { formatTime } from '../terminal/time.js';
 
 /** Rejections are listed with the votes. */
-export function pauseLines({ objections = [] }: CaseView): string[] {
+export function pauseLines({ objections }: CaseView): string[] {
   return objections
     .filter(({ kind }) => kind !== 'rejection')
     .map(({ kind, name, knownAt }) => {
@@ -12,7 +12,7 @@ export function pauseLines({ objections = [] }: CaseView): string[] {
 }
 
 /** @param named - The case, as an argument of a command. */
-export function objectionSteps({ objections = [], rejectionsToClose }: CaseView, named: string): string[][] {
+export function objectionSteps({ objections, rejectionsToClose }: CaseView, named: string): string[][] {
   const open = objections.filter(({ isDismissed }) => !isDismissed).map(({ id }) => `--objection=${id}`);
   return [
     [

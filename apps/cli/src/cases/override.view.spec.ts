@@ -6,7 +6,8 @@ const act = (at: number, kind: string, named?: string[]) => ({
   ...{ backupId: 'b1', kind, at, notBefore: at, notAfter: at },
   conditions: named === undefined ? null : { named },
 });
-const preview = (...acts: object[]): string => heirsAtDateLines({ acts } as unknown as KeyHistory, 5).join('\n');
+const preview = (...acts: object[]): string =>
+  heirsAtDateLines({ acts, otherKeys: [] } as unknown as KeyHistory, 5).join('\n');
 
 it('warns of an heir whom a date brings back', () => {
   expect(preview(act(1, 'enrolment', ['Ben', 'Cara']), act(10, 'policy', ['Cara']))).toMatch(

@@ -93,7 +93,7 @@ export function effectLines(history: KeyHistory, since: number | null): string[]
     ),
     ...(since === null ? [] : doubtsAboutDate(acts, since).map((doubt) => DOUBTS[doubt])),
     ...heirsAtDateLines(history, since),
-    ...(hasOtherNames === true ? [ASK_ABOUT_NAMES] : []),
+    ...(hasOtherNames ? [ASK_ABOUT_NAMES] : []),
   ];
 }
 
@@ -125,20 +125,14 @@ function keyLines({ ownerKey, backupIds, standing, isEnded, signatures, revocati
   ];
 }
 
-/** A node of an earlier release lists only signatures. */
-function signatureLine({ name, guardian, since, issuedAt }: CaseView['overrides'][number]): string {
-  const when = since === undefined ? '' : ` since ${formatTime(since)}`;
-  return `  ${name} (guardian ${String(guardian)}): the owner key is compromised${when}; signed ${formatTime(issuedAt)}`;
-}
-
 /** The overrides under a claim, and those of other claims that restrict it. */
 export function overrideLines(view: CaseView): string[] {
-  const { overrides, overriddenKeys, formerKeys = [], otherOverrides = [], keyQuestions = [] } = view;
+  const { overriddenKeys = [], formerKeys = [], otherOverrides = [], keyQuestions = [] } = view;
   // A question has its own advice.
   const isAsked = (key: string): boolean =>
     keyQuestions.some(({ kind, ownerKey, isDismissed }) => kind === 'dispute' && ownerKey === key && !isDismissed);
   return [
-    ...(overriddenKeys?.flatMap(keyLines) ?? overrides.map(signatureLine)),
+    ...overriddenKeys.flatMap(keyLines),
     ...formerKeys.map(
       ({ ownerKey, backupIds, lastUsedAt }) =>
         `  Former key ${ownerKey} of ${backupIds.join(', ')} last set conditions ${formatTime(lastUsedAt)}`,

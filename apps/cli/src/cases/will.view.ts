@@ -20,14 +20,14 @@ const STATUSES: Readonly<Record<CaseWill['status'], string>> = {
 export function willLines(will: CaseWill, isDateUnknown: boolean): string[] {
   const { backupId, status, readyAt, deletedAt, changedAt, matchedBy } = will;
   const named = will.named.map((name, at) => {
-    const namedAt = will.namedAt?.[at] ?? null;
+    const namedAt = will.namedAt[at] ?? null;
     return namedAt === null ? name : `${name}, named ${formatTime(namedAt)}`;
   });
   const until = status === 'waiting' && readyAt !== null && !isDateUnknown ? ` until ${formatTime(readyAt)}` : '';
   const details = [
     ...enrolmentLines(will),
     `needs ${String(will.approvalsNeeded)} guardians`,
-    typeof will.renamedAt === 'number' &&
+    will.renamedAt !== null &&
       `RENAMED with the owner key ${formatTime(will.renamedAt)}; only an override dated earlier can undo that`,
     deletedAt !== null &&
       `DELETED with the owner key ${formatTime(deletedAt)}; override only if the claimant did not delete it`,

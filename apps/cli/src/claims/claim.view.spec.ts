@@ -6,7 +6,7 @@ import {
   type ClaimedBackupStatus,
   type ClaimStatusReport,
 } from '@wardkeep/client/internal';
-import { CLAIM_GIVEN_UP, MET_ALIVE } from '@wardkeep/protocol/internal';
+import { FIXED_REASONS } from '@wardkeep/protocol/internal';
 import { failureOf } from '../command/failure.js';
 import { adviceOn } from '../command/advice.js';
 import { claimStatusLines } from './claim.view.js';
@@ -106,8 +106,8 @@ describe('when a claim is shown', () => {
 
 describe('when a guardian has rejected a claim', () => {
   it.each([
-    [CLAIM_GIVEN_UP, 'rejected the claim: given up'],
-    [MET_ALIVE, 'rejected the claim: guardians met this person alive'],
+    [FIXED_REASONS['given-up'], 'rejected the claim: given up'],
+    [FIXED_REASONS['met-alive'], 'rejected the claim: guardians met this person alive'],
   ])('does not blame the identity check for %j', (reason, shown) => {
     const text = linesWith({ rejections: [1], decisions: [{ guardian: 1, decision: 'reject', reason }] } as never);
     expect(text).toContain(shown);

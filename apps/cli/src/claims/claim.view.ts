@@ -5,7 +5,7 @@ import {
   type ClaimStatusReport,
   type EvidenceReport,
 } from '@wardkeep/client/internal';
-import { CLAIM_GIVEN_UP, earliest, isClosedStatus, MET_ALIVE, type VoteReason } from '@wardkeep/protocol/internal';
+import { earliest, isClosedStatus, reasonOf, type VoteReason } from '@wardkeep/protocol/internal';
 import { NO_BACKUP_ADVICE, versionLine } from '../command/advice.js';
 import { heirsLines } from '../inheritance/claim.view.js';
 import { openable, restoreLines, unavailableLines } from '../release/restore-lines.js';
@@ -23,10 +23,11 @@ const REASONS: Readonly<Record<VoteReason['kind'], string>> = Object.freeze({
   mistake: 'the approval was a mistake',
 });
 
-/** Two reasons are identified by their text. Their kind is only one that released programs accept. */
-export function describeReason({ kind, text }: VoteReason): string {
-  if (text === CLAIM_GIVEN_UP.text) return 'given up (the theft was real, but the claimant no longer uses this claim)';
-  if (text === MET_ALIVE.text)
+export function describeReason(reason: VoteReason): string {
+  const { kind, text } = reason;
+  const why = reasonOf({ reason });
+  if (why === 'given-up') return 'given up (the theft was real, but the claimant no longer uses this claim)';
+  if (why === 'met-alive')
     return 'guardians met this person alive after the claim was opened (for a later death or a namesake, open a new claim)';
   return text === null ? REASONS[kind] : `${REASONS[kind]} ("${text}")`;
 }

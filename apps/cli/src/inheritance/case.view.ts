@@ -22,8 +22,8 @@ export function heirsCaseLines(view: CaseView): string[] {
   return [
     ...otherNames.map(({ identity }) => `  Also named: ${displayOf(identity)}`),
     ...heirs.names
-      .filter(({ isSearched }) => heirs.mayMatch && isSearched === false)
-      .map(({ identity, confirmedBy = [] }) => {
+      .filter(({ isSearched }) => heirs.mayMatch && !isSearched)
+      .map(({ identity, confirmedBy }) => {
         return `  Not searched: ${displayOf(identity)}, confirmed by ${String(confirmedBy.length)} of ${String(view.approvalsNeeded)} guardians`;
       }),
     '  Claimants:',
@@ -40,10 +40,9 @@ export function heirsCaseLines(view: CaseView): string[] {
   ];
 }
 
-/** The claims that say the opposite about whether the person is alive. Nodes before 0.12 list only recoveries. */
-export function contradictionLines({ contradictions, heirs }: CaseView): string[] {
-  const listed = contradictions ?? heirs?.recoveries?.map((each) => ({ ...each, metAt: each.openedAt, finding: null }));
-  return (listed ?? []).map(({ claimId, metAt, finding }) => {
+/** The claims that say the opposite about whether the person is alive. */
+export function contradictionLines({ contradictions }: CaseView): string[] {
+  return contradictions.map(({ claimId, metAt, finding }) => {
     if (finding !== null) return `  You recorded that claim ${claimId} is about another person (${finding})`;
     return metAt === null
       ? `  REPORTED DEAD in claim ${claimId}. Approving this recovery rejects it, unless you first run \`wardkeep case other-person\``

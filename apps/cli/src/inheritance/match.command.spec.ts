@@ -27,7 +27,7 @@ const view = {
   ],
   heirs: {
     mayMatch: true,
-    names: [{ digest: 'd', identity: personOf('ADA') }],
+    names: [{ digest: 'd', identity: personOf('ADA'), confirmedBy: [1, 2], isSearched: true }],
     claimant: personOf('BRUNO'),
     joins: [{ joinId: 'join', words: ['one', 'two'], identity: personOf('CLARA') }],
     holds: [],

@@ -15,10 +15,9 @@ it('offers the switch in suite 1', () => {
   expect(lines.join()).toContain('--require-suite-2');
 });
 
-it('counts the backups of each suite, unless the node reports none', () => {
+it('counts the backups of each suite', () => {
   const status = { config: { ...config, suite: 'wardkeep-2' } } as const;
   expect(suiteStatusLines(status, backupsBySuite({ backups: 5, suite2Backups: 2 }))).toEqual([
     'Suite 2 (post-quantum). Backups on this node: 3 with suite 1, 2 with suite 2.',
   ]);
-  expect(suiteStatusLines(status, backupsBySuite({ backups: 5 }))).toEqual([]);
 });

@@ -8,22 +8,22 @@ export const maySwitchLines = (config: ConfigView | null): string[] =>
     ? ['Any reshare or repair switches the federation to suite 2. The switch cannot be undone.']
     : [];
 
-/** Empty for a node before 0.8, which reports no suite. */
 export function suiteLines({ suite, guardians }: ConfigView): string[] {
-  if (suite === undefined) return [];
   if (suite === 'wardkeep-2') return ['  Suite 2: new backups get post-quantum protection.'];
-  const names = guardians.filter(({ offersSuite2 }) => offersSuite2 === false).map(({ name }) => name);
+  const names = guardians.filter(({ offersSuite2 }) => !offersSuite2).map(({ name }) => name);
   return [`  Suite 1: no post-quantum protection, because these cards do not offer suite 2: ${names.join(', ')}.`];
 }
 
-/** The number of backups in each suite; null for a node before 0.8. */
-export const backupsBySuite = ({ backups, suite2Backups }: Pick<MembersResponse, 'backups' | 'suite2Backups'>) =>
-  suite2Backups === undefined ? null : { 'wardkeep-1': backups - suite2Backups, 'wardkeep-2': suite2Backups };
+/** The number of backups in each suite. */
+export const backupsBySuite = ({ backups, suite2Backups }: Pick<MembersResponse, 'backups' | 'suite2Backups'>) => ({
+  'wardkeep-1': backups - suite2Backups,
+  'wardkeep-2': suite2Backups,
+});
 
 /** The federation's suite, its backups, and the next step towards a switch. */
 export function suiteStatusLines(
   { config }: Pick<FederationStatus, 'config'>,
-  counts: ReturnType<typeof backupsBySuite>,
+  counts: ReturnType<typeof backupsBySuite> | null,
 ): string[] {
   if (config === null || counts === null) return [];
   const backups = `Backups on this node: ${String(counts['wardkeep-1'])} with suite 1, ${String(counts['wardkeep-2'])} with suite 2.`;

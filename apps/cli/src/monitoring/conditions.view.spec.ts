@@ -8,9 +8,8 @@ const view = (id: ConditionId, isClearing = false): ConditionView => ({
 });
 
 describe('conditionLines', () => {
-  it('distinguishes a healthy node from an older release that reports no conditions', () => {
+  it('says so if there are none', () => {
     expect(conditionLines({ checkedAt: 0, raised: [], pending: [] })).toEqual(['Health conditions: none.']);
-    expect(conditionLines(null)).toEqual([]);
   });
 
   it('gives a remedy for raised and pending conditions, and none for a resolved one', () => {

@@ -1,6 +1,4 @@
 import type { Outlook, RestoreStepId } from '@wardkeep/operator';
-import { NodeError } from '../command/cli-error.js';
-import type { NodeConsole } from '../node/node-console.js';
 import { formatTime } from '../terminal/time.js';
 
 const STEPS: Readonly<Record<RestoreStepId, string>> = {
@@ -13,16 +11,6 @@ const STEPS: Readonly<Record<RestoreStepId, string>> = {
   reshare: 'Get new keys with a reshare (wardkeep reshare propose)',
   copy: 'Make new copies',
 };
-
-/** @returns Null also for a node that still runs a release without this answer. */
-export async function findOutlook(node: NodeConsole): Promise<Outlook | null> {
-  try {
-    return (await node.send('outlook')).outlook;
-  } catch (error) {
-    if (error instanceof NodeError && error.code === 'NOT_FOUND') return null;
-    throw error;
-  }
-}
 
 function answerOf({ isPossible, isFrozen, notBefore, coversAllBackups }: Outlook['recovery']): string {
   if (!isPossible) return isFrozen ? 'paused for a reshare' : 'NOT POSSIBLE today';

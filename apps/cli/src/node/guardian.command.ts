@@ -4,24 +4,25 @@ import { isBelowFloor, VERSION_FLOOR } from '@wardkeep/protocol/internal';
 import { encodeCardCode, parseCardBundle, parseNodeAddress } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
-import { addHealthCommands, findBackupHealth } from '../backups/health.command.js';
+import { addHealthCommands } from '../backups/health.command.js';
 import { healthLines } from '../backups/health.view.js';
 import { CliError } from '../command/cli-error.js';
 import { defineCommand, type Session } from '../command/define-command.js';
 import { writeNewFile } from '../input/out-file.js';
 import { windingDownLines } from '../membership/config.view.js';
 import { backupsBySuite, suiteStatusLines } from '../membership/suite.view.js';
-import { conditionLines, findConditions } from '../monitoring/conditions.view.js';
-import { findOutlook, outlookLines } from '../monitoring/outlook.view.js';
+import { conditionLines } from '../monitoring/conditions.view.js';
+import { outlookLines } from '../monitoring/outlook.view.js';
 import { mailProblemLines, mailStatusLines } from '../notifications/mail-queue.view.js';
 import { defineWebhookCommand } from '../notifications/webhook.command.js';
 import { addKeySourceCommands } from '../seal/key-source.command.js';
 import { addSealCommands } from '../seal/seal.command.js';
 import { addShareFileCommands } from '../share-files/share-file.command.js';
-import { addNewerFilesCommand, addOldFilesCommand, findSurvivalOf } from '../share-files/survival.command.js';
+import { addNewerFilesCommand, addOldFilesCommand } from '../share-files/survival.command.js';
 import { survivalLines } from '../share-files/survival.view.js';
 import { qrLines } from '../terminal/qr.js';
 import { table } from '../terminal/table.js';
+import { readVersion } from '../version.js';
 import { addAddressCommands } from './address.command.js';
 import { addAfterRestoreCommands } from './after-restore.command.js';
 import { addDoctorCommand } from './doctor.command.js';
@@ -29,6 +30,7 @@ import { runNodeProgram, startNodeProgram } from './guardian-program.js';
 import { flagsOf, INIT_OPTIONS, initFields, PORT_OPTIONS, portField } from './init-options.js';
 import { DIR_OPTION, dirField, nodeFolder, consoleOf } from './node-console.js';
 import { outdatedKeysLines } from './outdated-keys.view.js';
+import { restartLines } from './restart.view.js';
 import { restoredLines } from './restored.view.js';
 
 /** An additional process of an existing guardian has no setup code. */
@@ -95,7 +97,7 @@ export function addGuardianCommands(program: Command, session: Session): void {
   defineCommand(group, session, {
     usage: 'card',
     summary: "print this node's card: the signed public keys and addresses needed to add it to a federation",
-    help: 'A card is not secret. Send it to the guardian who proposes the federation; comparing the fingerprint later proves that it arrived unchanged. Releases before 0.11 cannot read the printed code: send them the file from --out.',
+    help: 'A card is not secret. Send it to the guardian who proposes the federation; comparing the fingerprint later proves that it arrived unchanged.',
     options: { ...DIR_OPTION, '--out <file>': 'write the card to a new file' },
     schema: z.strictObject({ dir: dirField, out: z.string().optional() }),
     async run({ options: { dir, out }, terminal }) {
@@ -147,13 +149,13 @@ export function addGuardianCommands(program: Command, session: Session): void {
       const node = consoleOf(dir);
       const federation = await node.send('federation');
       const mail = await node.send('mail');
-      const backupHealth = await findBackupHealth(node);
-      const health = backupHealth === null || !federation.sealed ? [] : healthLines(backupHealth);
-      const suites = federation.config?.suite === undefined ? null : backupsBySuite(await node.send('members'));
-      const survival = await findSurvivalOf(node);
-      const outlook = await findOutlook(node);
+      const backupHealth = await node.send('backupHealth');
+      const health = federation.sealed ? healthLines(backupHealth) : [];
+      const suites = federation.config === null ? null : backupsBySuite(await node.send('members'));
+      const survival = await node.send('survival');
+      const { outlook } = await node.send('outlook');
       // Last, because the request for the federation's status has just probed every peer.
-      const conditions = await findConditions(node);
+      const conditions = await node.send('conditions');
       return {
         json: { ...federation, backupHealth, backupsBySuite: suites, survival, outlook, conditions },
         text: [
@@ -164,6 +166,7 @@ export function addGuardianCommands(program: Command, session: Session): void {
           ...survivalLines(survival),
           ...mailProblemLines(mail),
           ...conditionLines(conditions),
+          ...restartLines(federation.node.softwareVersion, readVersion()),
         ],
       };
     },
@@ -184,7 +187,6 @@ export function addGuardianCommands(program: Command, session: Session): void {
 
   defineCommand(group, session, {
     usage: 'claim-instance',
-    formerName: 'claim',
     summary: "ask the other guardians to accept this machine as the guardian's current instance",
     help: 'Use it when a restored or rolled-back node does not resume automatically, because another machine claims the same guardian or too few guardians remain to acknowledge it. With --former-destroyed you attest to all guardians that no other machine has these keys. Until the next reshare, such a guardian counts as potentially Byzantine (docs/protocol/membership.md).',
     options: {

@@ -51,7 +51,10 @@ export class NodeConsole {
     const parsed = route.response.safeParse(json);
     if (parsed.success) return parsed.data;
     const where = parsed.error.issues[0]?.path.join('.') ?? '';
-    throw new CliError('ANSWER_INVALID', `unexpected response from the node to ${path}, at "${where}"`);
+    throw new CliError(
+      'ANSWER_INVALID',
+      `unexpected response from the node to ${path}, at "${where}". After an upgrade, restart the node`,
+    );
   }
 
   #exchange(method: string, path: string, body: unknown): Promise<{ status: number; text: string }> {

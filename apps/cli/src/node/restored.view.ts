@@ -5,9 +5,9 @@ export function restoredLines({ putBack }: Pick<FederationStatus, 'putBack'>): s
   if (putBack === null || putBack.isSplit) return [];
   if (putBack.generation === null)
     return ['If other guardians have new addresses, enter one: wardkeep guardian find-peer URL'];
-  if (putBack.needsDeclaration !== true) return [];
+  if (!putBack.needsDeclaration) return [];
   return [
-    `Other restored guardians (${(putBack.alsoWaiting ?? []).join(', ')}) are waiting too, so too few can acknowledge this node.`,
+    `Other restored guardians (${putBack.alsoWaiting.join(', ')}) are waiting too, so too few can acknowledge this node.`,
     'Once the former machine is destroyed, run: wardkeep guardian claim-instance --former-destroyed',
   ];
 }

@@ -3,8 +3,16 @@ import { mailResponse } from '@wardkeep/operator';
 import { mailProblemLines, mailStatusLines } from './mail-queue.view.js';
 
 const settings = { host: 'smtp.example.org', port: 465, security: 'tls', user: '', from: 'g@example.org' };
+const push = { waiting: 0, lastError: null, rejected: 0, lastRejection: null };
 const status = (fields: object) =>
-  mailResponse.parse({ settings: { ...settings, hasPassword: false }, waiting: 0, lastError: null, ...fields });
+  mailResponse.parse({
+    settings: { ...settings, hasPassword: false },
+    waiting: 0,
+    lastError: null,
+    queues: [],
+    push,
+    ...fields,
+  });
 
 describe('the mail status', () => {
   it('shows the waiting count, last error and rejections of a queue', () => {

@@ -3,10 +3,19 @@ import { webhookResponse } from '@wardkeep/operator';
 import { webhookLines } from './webhook.command.js';
 
 const linesOf = (changes: object) =>
-  webhookLines(webhookResponse.parse({ url: 'https://hooks.example', waiting: 2, lastError: null, ...changes }));
+  webhookLines(
+    webhookResponse.parse({
+      url: 'https://hooks.example',
+      waiting: 2,
+      lastError: null,
+      stopped: 0,
+      disabledAt: null,
+      ...changes,
+    }),
+  );
 
 describe('the status of a webhook', () => {
-  it('needs no action while messages are retried, as on a node of an earlier release', () => {
+  it('needs no action while messages are retried', () => {
     expect(linesOf({})).toEqual(['Webhook: https://hooks.example', 'Messages: 2 waiting']);
   });
 

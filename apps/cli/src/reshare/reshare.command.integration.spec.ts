@@ -105,7 +105,15 @@ describe('when a command selects among several reshares', () => {
     const { reshareId, reason, deadline } = second;
     const successor = { ...second.successor, epoch: first.successor.epoch + 1 };
     const aborted: ReshareView = { ...first, stage: 'aborted' };
-    nodeState.invitation = { reshareId, reason, proposedBy: 1, deadline, successor, isAccepted: true };
+    nodeState.invitation = {
+      reshareId,
+      reason,
+      proposedBy: 1,
+      deadline,
+      successor,
+      switchesSuite: false,
+      isAccepted: true,
+    };
     nodeState.reshares = [[aborted], [{ ...second, successor, stage: 'done' }, aborted]];
     const { out } = await run(['show', '--wait', '--json']);
     expect(JSON.parse(out)).toMatchObject({ reshare: { reshareId, stage: 'done' } });
@@ -221,6 +229,7 @@ describe('when a new node is to join', () => {
 
   it('shows the invitation, and accepts it only once the fingerprint is confirmed', async () => {
     nodeState.invitation = {
+      switchesSuite: false,
       reshareId,
       reason: 'retirement',
       proposedBy: 1,
@@ -240,9 +249,9 @@ describe('when a new node is to join', () => {
 
   it('shows the next step, and after acceptance waits for the reshare to finish', async () => {
     const invitation = { reshareId, reason: 'retirement', proposedBy: 1, deadline: 1, successor } as const;
-    nodeState.invitation = { ...invitation, isAccepted: false };
+    nodeState.invitation = { ...invitation, switchesSuite: false, isAccepted: false };
     expect((await run(['show', '--wait'])).out).toContain('Valley invites this node to join: wardkeep reshare join');
-    nodeState.invitation = { ...invitation, isAccepted: true };
+    nodeState.invitation = { ...invitation, switchesSuite: false, isAccepted: true };
     expect((await run(['show'])).out).toContain('joins Valley automatically');
     nodeState.reshares = [[], [reshareWith({ stage: 'done' })]];
     expect((await run(['show', '--wait'])).out).not.toContain('joins Valley automatically');

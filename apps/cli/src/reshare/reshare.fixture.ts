@@ -23,8 +23,10 @@ export function configWith(indexes: readonly number[], epoch: number): ConfigVie
       sealingKey: '',
       softwareVersion: '0.1.0',
       urls: [`https://guardian-${String(index)}.example`],
+      offersSuite2: true,
       self: at === 0,
     })),
+    suite: 'wardkeep-2',
     fingerprint: WORDS,
   };
 }
@@ -59,6 +61,8 @@ export function reshareWith(changes: Partial<ReshareView> = {}): ReshareView {
     misconduct: [],
     agreedAt: null,
     question: null,
+    switchesSuite: false,
+    waits: [],
     ...changes,
   };
 }

@@ -195,7 +195,15 @@ describe('when a reshare is over', () => {
 describe('when a node is asked to join', () => {
   it('shows the inviting guardian, the new config and its fingerprint', () => {
     const { reshareId, reason, proposedBy, deadline, successor } = reshareWith();
-    const text = invitationLines({ reshareId, reason, proposedBy, deadline, successor, isAccepted: false }).join('\n');
+    const text = invitationLines({
+      reshareId,
+      reason,
+      proposedBy,
+      deadline,
+      successor,
+      switchesSuite: false,
+      isAccepted: false,
+    }).join('\n');
     expect(text).toContain('Guardian 1 Ada invites this node to join. Reason: a guardian retires.');
     expect(text).toContain('Valley: 5 guardians, epoch 2');
     expect(text).toContain('12 accident');

@@ -91,7 +91,7 @@ const toleranceLines = ({ guardians, recoverThreshold, tolerableLiars }: Federat
 ];
 
 export const switchLines = ({ switchesSuite }: Pick<ReshareView, 'switchesSuite'>): string[] =>
-  switchesSuite === true ? [SWITCHES] : [];
+  switchesSuite ? [SWITCHES] : [];
 
 /** The changes of a proposal, the resulting config and its fingerprint. */
 export function proposedLines(view: ReshareView, before: ConfigView, names: Names): string[] {

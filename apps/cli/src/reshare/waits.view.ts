@@ -23,7 +23,7 @@ const WAITS: Readonly<Record<ReshareWait['what'], (names: string) => string>> = 
   activation: (names) => `Waiting for ${names} to enter the new epoch`,
 });
 
-export function waitLines({ waits = [] }: ReshareView, nameOf: GuardianNamer): string[] {
+export function waitLines({ waits }: ReshareView, nameOf: GuardianNamer): string[] {
   return waits.map(({ what, guardians, until }) => {
     const limit = until === null ? '' : `, until ${formatTime(until)} at the latest`;
     return `  ${WAITS[what](guardians.map(nameOf).join(', '))}${limit}.`;

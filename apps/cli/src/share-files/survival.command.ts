@@ -1,21 +1,9 @@
-import type { SurvivalResponse } from '@wardkeep/operator';
 import { isDeletionRisky } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
-import { CliError, NodeError } from '../command/cli-error.js';
 import { defineCommand, type Session } from '../command/define-command.js';
-import { consoleOf, DIR_OPTION, dirField, type NodeConsole } from '../node/node-console.js';
+import { consoleOf, DIR_OPTION, dirField } from '../node/node-console.js';
 import { deletedLines, fileLines, keptLines, newerFileLines, riskLines, unseenLines } from './survival.view.js';
-
-/** @returns Null for a node that still runs a release without copies. */
-export async function findSurvivalOf(node: NodeConsole): Promise<SurvivalResponse | null> {
-  try {
-    return await node.send('survival');
-  } catch (error) {
-    if (error instanceof NodeError && error.code === 'NOT_FOUND') return null;
-    throw error;
-  }
-}
 
 export function addOldFilesCommand(group: Command, session: Session): void {
   defineCommand(group, session, {
@@ -31,7 +19,7 @@ export function addOldFilesCommand(group: Command, session: Session): void {
     async run({ options: { dir, yes, acceptRisk } }) {
       const node = consoleOf(dir);
       const survival = await node.send('survival');
-      const { oldFiles, newerFiles = null, trash } = survival;
+      const { oldFiles, newerFiles, trash } = survival;
       const kept = keptLines(survival);
       const json = { oldFiles, newerFiles, trash, deleted: yes && oldFiles !== null };
       if (oldFiles === null)
@@ -67,8 +55,6 @@ export function addNewerFilesCommand(group: Command, session: Session): void {
       const node = consoleOf(dir);
       const survival = await node.send('survival');
       const { newerFiles, trash } = survival;
-      if (newerFiles === undefined)
-        throw new CliError('USAGE', 'the running node neither looks for newer files nor keeps them: upgrade it first');
       const json = { newerFiles, trash, deleted: confirm !== undefined && newerFiles !== null };
       if (newerFiles === null)
         return {

@@ -32,7 +32,7 @@ function verdictLines(answer: SurvivalAnswer): string[] {
 }
 
 function guardianLines(guardian: SurvivalAnswer['guardians'][number]): string[] {
-  const { name, state, copiedAt, download = null, isDrillOverdue } = guardian;
+  const { name, state, copiedAt, download, isDrillOverdue } = guardian;
   const made = copiedAt === null ? '' : ` (made ${formatTime(copiedAt)})`;
   return [
     ...(state === 'current' ? [] : [`  ${name}: ${STATES[state]}${made}.`]),
@@ -57,7 +57,7 @@ function oldFileLines({ local, remote, isOffered }: OldFilesView): string[] {
 }
 
 /** Every report on old files has this line, so that none implies that all are gone. */
-export function keptLines({ newerFiles = null }: SurvivalResponse): string[] {
+export function keptLines({ newerFiles }: SurvivalResponse): string[] {
   if (newerFiles === null) return [];
   const count = String(newerFiles.local.length + newerFiles.remote.length);
   return [
@@ -68,7 +68,7 @@ export function keptLines({ newerFiles = null }: SurvivalResponse): string[] {
 export const fileLines = ({ local, remote }: NewerFilesView | OldFilesView, trash?: TrashView | null): string[] =>
   [...local, ...remote].map((name) => `  ${name}${trash?.hidden.includes(name) === true ? ' (hidden version)' : ''}`);
 
-/** Says "deleted" only if the node has seen that the storage keeps nothing. Earlier releases never looked. */
+/** Says "deleted" only if the node has seen that the storage keeps nothing. */
 export const deletedLines = (files: NewerFilesView | OldFilesView, { trash }: SurvivalResponse): string[] => [
   files.remote.length === 0 || trash?.isSeen === true
     ? 'Deleted:'
@@ -80,9 +80,7 @@ export const deletedLines = (files: NewerFilesView | OldFilesView, { trash }: Su
 /** Every report that finds no files has these lines, so that none implies more than the node can see. */
 export function unseenLines({ trash }: SurvivalResponse): string[] {
   if (trash === null) return ['No storage is connected, so this node sees none of its copies.'];
-  return trash?.isSeen === true
-    ? []
-    : ["This node cannot see its storage's trash or earlier versions. Look there yourself."];
+  return trash.isSeen ? [] : ["This node cannot see its storage's trash or earlier versions. Look there yourself."];
 }
 
 function undeletedLines({ trash }: SurvivalResponse): string[] {
@@ -114,8 +112,7 @@ function leavingLine({ step, until }: NonNullable<SurvivalResponse['leaving']>):
   }[step];
 }
 
-export function survivalLines(survival: SurvivalResponse | null): string[] {
-  if (survival === null) return [];
+export function survivalLines(survival: SurvivalResponse): string[] {
   const { answer, oldFiles, leaving, endedRuntime: ended, newerRelease } = survival;
   return [
     ...(leaving === null ? [] : [leavingLine(leaving)]),

@@ -6,6 +6,7 @@ import {
   DEATH_CHECKS,
   FULL_DEATH_CHECKS,
   hold,
+  isReservedNote,
   LIMITS,
   lineField,
   match,
@@ -54,6 +55,15 @@ export const signedDocuments = (checked: Checked): string[] => [
   ...(checked.formerBirthDate === undefined ? [] : [`former date of birth: ${checked.formerBirthDate.proof}`]),
 ];
 
+/** `given-up` keeps an overridden key locked out, so a guardian must choose it: no note can stand for it. */
+const chosenReason = z.discriminatedUnion('kind', [
+  voteReason.refine(({ text }) => !isReservedNote(text), {
+    path: ['text'],
+    error: 'is the wording of a fixed reason: choose that reason, or use your own words',
+  }),
+  z.strictObject({ kind: z.literal('given-up') }),
+]);
+
 /** POST /admin/v1/cases/:claimId/vote. An approval includes the identity as the operator read it from the documents. */
 export const voteRequest = z.discriminatedUnion('decision', [
   z
@@ -81,7 +91,7 @@ export const voteRequest = z.discriminatedUnion('decision', [
     }),
   z.strictObject({
     decision: z.literal('reject'),
-    reason: voteReason.optional(),
+    reason: chosenReason.optional(),
     /** Set if the guardian met the claimant. */
     method: method.optional(),
     documents: documents.default([]),

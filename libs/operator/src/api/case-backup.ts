@@ -12,15 +12,15 @@ export const caseBackup = z.object({
   path: pathField,
   committedAt: timestampField.nullable(),
   /** When the backup's first version was committed, or its renewal under the claimed name if this node saw one. */
-  enrolledAt: timestampField.optional(),
+  enrolledAt: timestampField,
   /** Earlier than `enrolledAt` if it was first enrolled under another name. */
-  firstEnrolledAt: timestampField.optional(),
+  firstEnrolledAt: timestampField,
   /** When the owner key moved the item from the claimed name to another; null if no such renewal stands. */
-  renamedAt: timestampField.nullable().optional(),
+  renamedAt: timestampField.nullable(),
   /** When the owner key deleted this version; null if no deletion stands. */
-  deletedAt: timestampField.nullable().optional(),
+  deletedAt: timestampField.nullable(),
   /** Why `isSuperseded` is set. `after-release`: the version was committed after a release to this claim. */
-  unclaimable: z.enum(['replaced', 'deleted', 'after-release']).nullable().optional(),
+  unclaimable: z.enum(['replaced', 'deleted', 'after-release']).nullable(),
   /** Set if guardians lost a newer version, and brought this one back for new claims. */
   isOlder: z.boolean().optional(),
   /** The owner's contact details. Untrusted: written by the backup's creator. */
@@ -32,14 +32,14 @@ export const caseBackup = z.object({
   approvalsNeeded: z.int(),
   /** End of this node's own wait. */
   releasableAt: timestampField.nullable(),
-  /** When enough guardians' waits have ended for the claimant to collect it. Absent without a wait, and before 0.11.0. */
+  /** When enough guardians' waits have ended for the claimant to collect it. Absent without a wait. */
   collectableAt: timestampField.optional(),
   isVetoed: z.boolean(),
   /** Set with `isVetoed` if only acts that may not be the owner's stop it. */
   isDisputed: z.boolean().optional(),
   overriddenAt: timestampField.nullable(),
   /** The key and backups that an override of this backup would cover; null once this guardian has signed it. */
-  toOverride: z.object({ ownerKey: z.string(), backupIds: z.array(idText) }).nullish(),
+  toOverride: z.object({ ownerKey: z.string(), backupIds: z.array(idText) }).nullable(),
   /** All three exclude successful attempts. */
   guesses: z.object({ spent: z.int(), limit: z.int(), left: z.int() }),
   /** Inheritance claims only: the owner's conditions for heirs and instructions for guardians. */
@@ -52,9 +52,9 @@ export const caseBackup = z.object({
       /** Reasons that the waiting period is doubled; empty if it is not. */
       doubledBy: z.array(z.enum(DOUBLING_REASONS)),
       /** When a mail server or push service accepted this node's notification of the certificate; null if none has. */
-      notifiedAt: timestampField.nullable().default(null),
+      notifiedAt: timestampField.nullable(),
       /** When an operator of this node recorded that mail to the owner bounced; null if no bounce applies to this claim. */
-      bouncedAt: timestampField.nullable().default(null),
+      bouncedAt: timestampField.nullable(),
       together: z.int(),
       standIn: z.boolean(),
       papers: z.array(z.string()),
@@ -65,7 +65,7 @@ export const caseBackup = z.object({
           identity: identityView.nullable(),
           /** Id of the claim or join whose person has this identity, if any. Names may have changed since. */
           sameAs: z.string().nullable(),
-          /** When the owner key last added this person. Absent before 0.12.0. */
+          /** When the owner key last added this person; absent if this node has no policy that says so. */
           namedAt: timestampField.optional(),
           /** Set if an override says that the key was in the wrong hands by then, or if that was after the certified death. */
           isSuspect: z.boolean().optional(),

@@ -14,8 +14,8 @@ export const identityView = z.object({
 export const nameView = z.object({
   digest: z.string(),
   identity: identityView.nullable(),
-  /** The approvers who have read it in a document. Absent, like `isSearched`, on a node of an earlier release. */
-  confirmedBy: z.array(z.int()).optional(),
+  /** The approvers who have read it in a document. */
+  confirmedBy: z.array(z.int()),
   /** Whether a quorum has, so that backups under it are found. */
-  isSearched: z.boolean().optional(),
+  isSearched: z.boolean(),
 });

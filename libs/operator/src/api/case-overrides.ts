@@ -1,8 +1,8 @@
 /** Admin API schemas for what guardians see before they date, adopt or revoke an override. */
 import * as z from 'zod';
 import { compareTimes, indexField, type ReadonlyView, timestampField } from '@wardkeep/protocol/internal';
+import { KEY_QUESTIONS } from '../cases/case-task.js';
 import { idText } from './id-text.js';
-import { KEY_QUESTIONS } from '../cases/key-questions.js';
 
 const signed = z.object({ guardian: indexField, name: z.string(), since: timestampField.nullable() });
 
@@ -22,7 +22,7 @@ export const caseKey = z.object({
     .object({
       since: timestampField.nullable(),
       effectiveAt: timestampField,
-      /** Whether it was signed as before 0.12. It can then be revoked, but not moved. */
+      /** Whether it rests on stored `override` statements, and not on `dated-override` ones. It can then be revoked, but not moved. */
       isOldRule: z.boolean(),
     })
     .nullable(),
@@ -86,13 +86,10 @@ export const keyQuestion = z.object({
   proposesAdoption: z.boolean(),
   isDismissed: z.boolean(),
   /** False once this guardian has dismissed it, signed what it is about or rejected the claim, and for a former guardian. */
-  isOpen: z.boolean().optional(),
+  isOpen: z.boolean(),
   toOverride,
 });
 export type KeyQuestionView = ReadonlyView<z.infer<typeof keyQuestion>>;
-
-/** Whether a question still waits for this guardian. */
-export const isOpenQuestion = ({ isOpen, isDismissed }: KeyQuestionView): boolean => isOpen ?? !isDismissed;
 
 const keyAct = z.object({
   id: idText,
@@ -121,14 +118,12 @@ export const keyHistory = z.object({
   /** Oldest first. Empty until a guardian has approved the claim. */
   acts: z.array(keyAct),
   /**
-   * The conditions that other keys have set on the same items. Absent before 0.16.0. `isVoid` is set if an override for this
-   * claim covers them, or this guardian's signature of one.
+   * The conditions that other keys have set on the same items; empty until a quorum has approved the claim. `isVoid` is set if
+   * an override for this claim covers them, or this guardian's signature of one.
    */
-  otherKeys: z
-    .array(keyAct.pick({ backupId: true, at: true, conditions: true }).extend({ isVoid: z.boolean() }))
-    .optional(),
-  /** Set if the key also holds items under a name that the claim does not give. An override does not reach those. */
-  hasOtherNames: z.boolean().optional(),
+  otherKeys: z.array(keyAct.pick({ backupId: true, at: true, conditions: true }).extend({ isVoid: z.boolean() })),
+  /** Whether the key also holds items under another name, which an override does not reach. False until a quorum has approved. */
+  hasOtherNames: z.boolean(),
   /** Inheritance claims only: the day of death in this guardian's approval. */
   diedOn: z.string().nullable(),
   /** Inheritance claims only: the earliest date, unless one is adopted. */

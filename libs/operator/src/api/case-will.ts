@@ -9,7 +9,7 @@ export const caseWill = z.object({
   backupVersion: z.int(),
   committedAt: timestampField.nullable(),
   /** When the owner key moved the item from the claimed name to another; null if no such renewal stands. */
-  renamedAt: timestampField.nullable().optional(),
+  renamedAt: timestampField.nullable(),
   /** When the owner key deleted it; null if no deletion stands. */
   deletedAt: timestampField.nullable(),
   /** The owner's contact details. Untrusted: written by the will's creator. */
@@ -23,7 +23,7 @@ export const caseWill = z.object({
   isDisputed: z.boolean().optional(),
   enrolledAt: timestampField,
   /** Earlier than `enrolledAt` if it was first enrolled under another name. */
-  firstEnrolledAt: timestampField.optional(),
+  firstEnrolledAt: timestampField,
   readyAt: timestampField.nullable(),
   /** The names of the guardians whose matches count. */
   matchedBy: z.array(z.string()),
@@ -31,8 +31,8 @@ export const caseWill = z.object({
   mayMatch: z.boolean(),
   /** The beneficiaries of all plans that apply. One of them is the likeliest impostor. */
   named: z.array(z.string()),
-  /** When the owner key last added each of `named`, in the same order. Absent before 0.12.0. */
-  namedAt: z.array(timestampField.nullable()).optional(),
+  /** When the owner key last added each of `named`, in the same order. */
+  namedAt: z.array(timestampField.nullable()),
   facts: z.string().nullable(),
   instruction: z.string().nullable(),
   /** When a looser policy was signed that has not taken effect; null without one. */

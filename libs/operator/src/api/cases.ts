@@ -14,7 +14,7 @@ import {
   voteReason,
 } from '@wardkeep/protocol/internal';
 import { idText } from './id-text.js';
-import { CASE_GROUPS, CASE_STAGES, CASE_TASKS } from '../cases/case-task.js';
+import { CASE_GROUPS, CASE_STAGES, CASE_TASKS, KEY_QUESTIONS } from '../cases/case-task.js';
 import { caseBackup } from './case-backup.js';
 import { identityView, nameView } from './case-names.js';
 import { contestingAct, objectionView } from './case-objections.js';
@@ -40,10 +40,17 @@ export const casesQuery = z.strictObject({
 });
 export type CasesQuery = z.infer<typeof casesQuery>;
 
+const taskView = z.discriminatedUnion('kind', [
+  z.object({ kind: z.enum(CASE_TASKS).exclude(['question']), backupIds: z.array(idText) }),
+  // The case's `keyQuestions` has the details of each question of this kind.
+  z.object({ kind: z.literal('question'), question: z.enum(KEY_QUESTIONS), backupIds: z.array(idText) }),
+]);
+export type TaskView = ReadonlyView<z.infer<typeof taskView>>;
+
 const progressView = z.object({
   stage: z.enum(CASE_STAGES),
   /** What waits for this guardian, in the order in which to do it. */
-  tasks: z.array(z.object({ kind: z.enum(CASE_TASKS), backupIds: z.array(idText) })),
+  tasks: z.array(taskView),
   /** End of the next waiting period, as the owner set it; null unless one is running. */
   waitEndsAt: timestampField.nullable(),
   /** Whether an owner's veto holds on any backup. Other backups may be unaffected. */
@@ -62,7 +69,7 @@ const caseSummary = z.object({
   status,
   identityStatus: z.enum(['pending', 'matches', 'differs']),
   name: z.string().nullable(),
-  /** What `name` is the normalised form of. Absent if `name` is null, and before 0.18.0. */
+  /** What `name` is the normalised form of. Absent if `name` is null. */
   typedIdentity: identityView.pick({ surname: true, givenNames: true, dateOfBirth: true }).optional(),
   openedAt: timestampField,
   expiresAt: timestampField,
@@ -85,8 +92,7 @@ const caseSummary = z.object({
     .optional(),
   /** End of the federation's default waiting period. The owner's may differ: see `progress`. */
   delayEndsAt: timestampField.nullable(),
-  /** Absent if the node runs an earlier release. */
-  progress: progressView.optional(),
+  progress: progressView,
   /** The assigned operator of this guardian. */
   assignedTo: z.string().nullable(),
   /** Text of the newest note. */
@@ -94,24 +100,12 @@ const caseSummary = z.object({
 });
 export type CaseSummary = ReadonlyView<z.infer<typeof caseSummary>>;
 
-/** The progress of a case. For a node of an earlier release, it is derived from the fields that such a node sends. */
-export function progressOfCase(summary: CaseSummary): NonNullable<CaseSummary['progress']> {
-  if (summary.progress !== undefined) return summary.progress;
-  const kinds = summary.isUnadmitted ? (['admit'] as const) : summary.needsVote ? (['vote'] as const) : [];
-  return {
-    stage: summary.status === 'open' ? (summary.isUnadmitted ? 'unadmitted' : 'voting') : summary.status,
-    tasks: kinds.map((kind) => ({ kind, backupIds: [] })),
-    waitEndsAt: null,
-    hasVeto: summary.status === 'vetoed',
-  };
-}
-
 /** The end of a case's next waiting period; null unless one is running and its end is known. */
 export const knownWaitEnd = ({
   progress,
   awaitedGuardians,
 }: Pick<CaseSummary, 'progress' | 'awaitedGuardians'>): number | null =>
-  awaitedGuardians === undefined ? (progress?.waitEndsAt ?? null) : null;
+  awaitedGuardians === undefined ? progress.waitEndsAt : null;
 
 export const casesResponse = z.object({
   cases: z.array(caseSummary),
@@ -121,8 +115,8 @@ export const casesResponse = z.object({
   waiting: z.int(),
   /** Number of open inheritance cases that no guardian has admitted. */
   unadmitted: z.int(),
-  /** The number of cases in each of the inbox's groups, regardless of the filter. Absent as `progress` is. */
-  groups: z.record(z.enum(CASE_GROUPS), z.int()).optional(),
+  /** The number of cases in each of the inbox's groups, regardless of the filter. */
+  groups: z.record(z.enum(CASE_GROUPS), z.int()),
 });
 export type CasesResponse = ReadonlyView<z.infer<typeof casesResponse>>;
 
@@ -150,7 +144,7 @@ const voteView = decision.extend({
 
 const otherClaim = z.object({
   claimId: idText,
-  kind: z.enum(['recovery', 'inheritance']).optional(),
+  kind: z.enum(['recovery', 'inheritance']),
   status,
   openedAt: timestampField,
 });
@@ -194,25 +188,23 @@ export const caseView = caseSummary.extend({
   /** The wills that an approved recovery can take over; absent if there are none. */
   wills: z.array(caseWill).optional(),
   /** Live recoveries under other spellings of the name, on which this guardian has not voted. Anyone can have opened them. */
-  otherSpellings: z.array(z.object({ claimId: idText, words: z.array(z.string()), identity: identityView })).optional(),
+  otherSpellings: z.array(z.object({ claimId: idText, words: z.array(z.string()), identity: identityView })),
   /** Earlier claims on this identity. */
   earlierClaims: z.array(otherClaim),
-  /** Other claims on this person that were vetoed, paused, held or rejected, however they ended. Absent up to 0.14.1. */
-  contestedClaims: z.array(contestedClaim).optional(),
+  /** Other claims on this person that were vetoed, paused, held or rejected, however they ended. */
+  contestedClaims: z.array(contestedClaim),
   /** For heirs, the deceased's approved recoveries. For a recovery, the claims of her death that a meeting would reject. */
-  contradictions: z
-    .array(
-      otherClaim.extend({
-        /** The last meeting of a recovery. */
-        metAt: timestampField.nullable(),
-        /** Set if this guardian has recorded that the two claims are about different people. */
-        finding: z.enum(OTHER_PERSON_FINDINGS).nullable(),
-      }),
-    )
-    .optional(),
+  contradictions: z.array(
+    otherClaim.extend({
+      /** The last meeting of a recovery. */
+      metAt: timestampField.nullable(),
+      /** Set if this guardian has recorded that the two claims are about different people. */
+      finding: z.enum(OTHER_PERSON_FINDINGS).nullable(),
+    }),
+  ),
   votes: z.array(voteView),
-  /** Pauses and rejections, oldest first. Absent before 0.12.0. */
-  objections: z.array(objectionView).optional(),
+  /** Pauses and rejections, oldest first. */
+  objections: z.array(objectionView),
   unlocks: z.array(decision.extend({ manifestId: idText, path: pathField, limit: z.int() })),
   overrides: z.array(
     decision.extend({
@@ -224,7 +216,9 @@ export const caseView = caseSummary.extend({
   ),
   /** Where the overrides under this claim stand; absent if there are none. */
   overriddenKeys: z.array(caseKey).optional(),
+  /** Absent if there are none. */
   otherOverrides: z.array(otherOverride).optional(),
+  /** Absent if there are none. */
   formerKeys: z.array(formerKey).optional(),
   /** Absent if there are none. */
   keyQuestions: z.array(keyQuestion).optional(),
@@ -272,22 +266,22 @@ export const caseView = caseSummary.extend({
       ),
       matches: z.array(matchView),
       /** Approvers' checks of the death after their votes. */
-      laterChecks: z.array(decision.extend({ check: z.enum(DEATH_CHECKS) })).optional(),
+      laterChecks: z.array(decision.extend({ check: z.enum(DEATH_CHECKS) })),
       holds: z.array(decision.extend({ reason: z.string(), until: timestampField })),
       /** Whether q guardians have approved, so that backups may be matched. */
       mayMatch: z.boolean(),
       /** Other live claims on the same person. */
       rivals: z.array(otherClaim),
       /** Recoveries in which a quorum identified this person, who was therefore alive. Newest first. */
-      recoveries: z.array(otherClaim).optional(),
+      recoveries: z.array(otherClaim),
       /** The same heir's earlier claim from another device. It ends when this one is certified. */
       continues: idText.optional(),
     })
     .nullable(),
   /** Time at which this node erased the names, contact details and documents; absent while it has them. */
   erasedAt: timestampField.optional(),
-  /** Whether this node has a mail server, so that its warnings can bounce. Absent before 0.11.0. */
-  sendsMail: z.boolean().optional(),
+  /** Whether this node has a mail server, so that its warnings can bounce. */
+  sendsMail: z.boolean(),
   /** Notes by this guardian's operators, oldest first. They are not shared with other guardians. */
   notes: z.array(z.object({ noteId: idText, author: z.string(), writtenAt: timestampField, text: z.string() })),
 });

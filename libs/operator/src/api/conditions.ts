@@ -32,10 +32,6 @@ const conditionView = conditionFinding.extend({
 });
 export type ConditionView = ReadonlyView<z.infer<typeof conditionView>>;
 
-/** Version 1 omits the conditions that 0.7.0 added, and versions 1 and 2 those of 0.11.0. A version above the node's lists all that it has. */
-export const conditionsQuery = z.object({ version: z.coerce.number().int().min(1).default(1) });
-export type ConditionsQuery = z.infer<typeof conditionsQuery>;
-
 /** GET /admin/v1/conditions. A sealed node serves it on the console only. Both lists have the most severe first. */
 export const conditionsResponse = z.object({
   checkedAt: timestampField,

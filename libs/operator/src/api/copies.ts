@@ -75,7 +75,7 @@ export const copiesRequest = z.strictObject({
 });
 export type CopiesRequest = z.infer<typeof copiesRequest>;
 
-/** The error codes with which sending or listing copies can fail. Released programs reject any other: see {@link COPY_CAUSES}. */
+/** The error codes with which sending or listing copies can fail. */
 export const COPY_PROBLEMS = [
   'RCLONE_MISSING',
   'STORAGE_UNREACHABLE',
@@ -85,18 +85,13 @@ export const COPY_PROBLEMS = [
   'STORAGE_SLOW',
   'STORAGE_NOT_MOUNTED',
   'STORAGE_ALTERED',
+  'STORAGE_FILE_TOO_LARGE',
+  'STORAGE_GRANT_EXPIRED',
+  'STORAGE_BUCKET_IN_ENDPOINT',
   'STORAGE_FAILED',
   'COPY_NOT_WRITTEN',
 ] as const;
 export type CopyProblem = (typeof COPY_PROBLEMS)[number];
-
-/** More exact error codes, each with the one of {@link COPY_PROBLEMS} that a status reports beside it. */
-export const COPY_CAUSES = {
-  STORAGE_FILE_TOO_LARGE: 'STORAGE_FULL',
-  STORAGE_GRANT_EXPIRED: 'STORAGE_REFUSED',
-  STORAGE_BUCKET_IN_ENDPOINT: 'STORAGE_ALTERED',
-} as const satisfies Record<string, CopyProblem>;
-export type CopyCause = keyof typeof COPY_CAUSES;
 
 /** GET /admin/v1/copies. It omits the recipient, because anyone who knows that can write a file that the sheet opens. */
 export const copiesResponse = z.object({
@@ -129,14 +124,7 @@ export const copiesResponse = z.object({
   /** Whether a copy was requested and has neither been read back nor failed yet. */
   isCopying: z.boolean(),
   /** Why the last attempt failed. */
-  problem: z
-    .object({
-      code: z.enum(COPY_PROBLEMS),
-      /** A more exact error code, if the node has one. Later releases may add others. */
-      cause: z.string().optional(),
-      at: timestampField,
-    })
-    .nullable(),
+  problem: z.object({ code: z.enum(COPY_PROBLEMS), at: timestampField }).nullable(),
   ...copyEvidence,
 });
 export type CopiesResponse = ReadonlyView<z.infer<typeof copiesResponse>>;

@@ -66,14 +66,14 @@ export type AcknowledgeVanishedRequest = z.infer<typeof acknowledgeVanishedReque
 export const COPY_BUILDINGS = ['other', 'same', 'unanswered', 'assumed'] as const;
 export type CopyBuilding = (typeof COPY_BUILDINGS)[number];
 
-/** Members of GET /admin/v1/copies that releases up to 0.16 omit. */
+/** The members of GET /admin/v1/copies that say why copies may not count. */
 export const copyEvidence = {
   /** While there is one, no stored copy counts. */
-  doubts: z.array(z.object({ reason: z.enum(COPY_DOUBTS), at: timestampField })).optional(),
+  doubts: z.array(z.object({ reason: z.enum(COPY_DOUBTS), at: timestampField })),
   /** Null unless the storage is a folder of the node's machine. */
-  building: z.enum(COPY_BUILDINGS).nullable().optional(),
+  building: z.enum(COPY_BUILDINGS).nullable(),
   /** Copies that the node did not delete, but that the storage has lost or changed; `at` is when it last found one. */
-  vanished: z.object({ count: z.int(), at: timestampField }).nullable().optional(),
+  vanished: z.object({ count: z.int(), at: timestampField }).nullable(),
   /** Names of share files in the same folder that are not this guardian's; at most 100. */
-  foreignFiles: z.array(z.string()).optional(),
+  foreignFiles: z.array(z.string()),
 };

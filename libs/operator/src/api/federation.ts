@@ -107,8 +107,8 @@ const guardianView = z.object({
   signingKey: idText,
   sealingKey: z.string(),
   softwareVersion: z.string(),
-  /** Whether its card in this config has X-Wing keys. Absent from nodes before 0.8. */
-  offersSuite2: z.boolean().optional(),
+  /** Whether its card in this config has X-Wing keys. */
+  offersSuite2: z.boolean(),
   urls: z.array(z.string()),
   /** Whether it is this node. */
   self: z.boolean(),
@@ -123,8 +123,7 @@ export const configView = z.object({
   approvalThreshold: z.int(),
   policies: federationPolicies,
   guardians: z.array(guardianView),
-  /** Absent from nodes before 0.8. */
-  suite: manifest.shape.header.shape.suite.optional(),
+  suite: manifest.shape.header.shape.suite,
   /** Twelve words to be read aloud. */
   fingerprint: z.array(z.string()),
 });
@@ -231,7 +230,7 @@ export type FederationStatus = ReadonlyView<z.infer<typeof federationStatus>>;
 /** GET /admin/v1/federation/history: every config that was in force, the newest first. */
 export const configHistoryResponse = z.object({
   /** The keys with which restored guardians sign, which no config lists. */
-  instances: z.array(z.object({ index: z.int(), signingKey: z.string() })).optional(),
+  instances: z.array(z.object({ index: z.int(), signingKey: z.string() })),
   configs: z.array(
     configView.extend({
       sealedAt: timestampField.nullable(),
@@ -255,8 +254,8 @@ export const membersResponse = z.object({
   backups: z.int(),
   /** Distinct identities among them. */
   owners: z.int(),
-  /** Backups whose committed version has suite 2; the rest have suite 1. Absent from nodes before 0.8. */
-  suite2Backups: z.int().optional(),
+  /** Backups whose committed version has suite 2; the rest have suite 1. */
+  suite2Backups: z.int(),
   committedVersions: z.int(),
   stagedVersions: z.int(),
   quarantined: z.int(),

@@ -44,8 +44,8 @@ export const backupHealthResponse = z.object({
   incompleteRecords: z.int(),
   /** Null until the first comparison in the current epoch. */
   replication: replicationView.nullable(),
-  /** Backups that were made or renewed after that comparison. Absent before 0.7.0. */
-  uncompared: z.int().optional(),
+  /** Backups that were made or renewed after that comparison. */
+  uncompared: z.int(),
   repair: z.object({
     stage: z.enum(REPAIR_STAGES),
     isAutomatic: z.boolean(),
@@ -53,8 +53,8 @@ export const backupHealthResponse = z.object({
     automaticAt: timestampField.nullable(),
     /** Other guardians that have not agreed. */
     waitingFor: z.array(indexField),
-    /** Other guardians that have agreed, also if this node has found no need yet. Absent before 0.7.0. */
-    agreedBy: z.array(indexField).optional(),
+    /** Other guardians that have agreed, also if this node has found no need yet. */
+    agreedBy: z.array(indexField),
     /** Error code of the last attempt to sign the refresh; it is tried again. */
     problem: z.string().nullable(),
   }),

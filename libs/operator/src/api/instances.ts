@@ -14,14 +14,14 @@ export const newInstanceView = z.object({
   needed: z.int(),
   /** Whether another machine claims the same number, so that neither can get enough. */
   isSplit: z.boolean(),
-  /** Whether the operator has declared the former machine destroyed. Absent up to 0.16. */
-  isDeclared: z.boolean().optional(),
+  /** Whether the operator has declared the former machine destroyed. */
+  isDeclared: z.boolean(),
   /** Guardians that have not responded, so that their acknowledgement or this node's earlier statements are missing. */
   missing: z.array(indexField),
-  /** Those of `missing` that were restored too, and cannot acknowledge this node while they wait themselves. Since 0.11. */
-  alsoWaiting: z.array(indexField).optional(),
-  /** Whether so many wait that only a declaration that the former machine is destroyed can end it. Since 0.11. */
-  needsDeclaration: z.boolean().optional(),
+  /** Those of `missing` that were restored too, and cannot acknowledge this node while they wait themselves. */
+  alsoWaiting: z.array(indexField),
+  /** Whether so many wait that only a declaration that the former machine is destroyed can end it. */
+  needsDeclaration: z.boolean(),
 });
 export type NewInstanceView = ReadonlyView<z.infer<typeof newInstanceView>>;
 

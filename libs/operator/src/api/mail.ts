@@ -69,17 +69,14 @@ export type MailQueue = ReadonlyView<z.infer<typeof mailQueue>>;
 export const mailResponse = z.object({
   settings: z.object({ ...shape, hasPassword: z.boolean() }).nullable(),
   ...backlog,
-  /** Older nodes report no queues. */
-  queues: z.array(mailQueue).default([]),
+  queues: z.array(mailQueue),
   /** Web push to owners' browsers, which needs no mail server. */
-  push: z
-    .object({
-      ...backlog,
-      /** Number of messages dropped because the subscription had expired or the push service rejected them. */
-      rejected: z.int().default(0),
-      lastRejection: mailQueue.shape.lastRejection.default(null),
-    })
-    .default({ waiting: 0, lastError: null, rejected: 0, lastRejection: null }),
+  push: z.object({
+    ...backlog,
+    /** Number of messages dropped because the subscription had expired or the push service rejected them. */
+    rejected: z.int(),
+    lastRejection: mailQueue.shape.lastRejection,
+  }),
 });
 export type MailResponse = ReadonlyView<z.infer<typeof mailResponse>>;
 

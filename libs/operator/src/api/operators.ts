@@ -142,7 +142,7 @@ export const setupResponse = z.object({
   /** Present if a restore with a rescue sheet is the reason for `needsOperator`. */
   isRestored: z.boolean().optional(),
   /** Whether the node accepts an uploaded share file: it has no operator and no federation. */
-  canRestore: z.boolean().optional(),
+  canRestore: z.boolean(),
   /** Present if such a node is being called as a guardian, so that its disk may be missing. Anyone can cause this. */
   isCalledAsGuardian: z.boolean().optional(),
   /** Present on the internet listener, which accepts no passwords. */

@@ -81,7 +81,7 @@ export const reshareView = z.object({
   deadline: timestampField,
   successor: configView,
   /** Whether it switches the federation to suite 2, which cannot be undone. */
-  switchesSuite: z.boolean().optional(),
+  switchesSuite: z.boolean(),
   leaving: indexes,
   joining: indexes,
   /** Current guardians that have agreed. `needed` is the number required. */
@@ -140,17 +140,15 @@ export const reshareView = z.object({
       backups: z.array(leftBehindBackup).optional(),
     })
     .nullable(),
-  /** The pending steps, as far as this node can tell. Absent from nodes of the first release. */
-  waits: z
-    .array(
-      z.object({
-        what: z.enum(RESHARE_WAITS),
-        guardians: indexes,
-        /** Time at which the reshare proceeds without them; null if it cannot. */
-        until: timestampField.nullable(),
-      }),
-    )
-    .optional(),
+  /** The pending steps, as far as this node can tell. */
+  waits: z.array(
+    z.object({
+      what: z.enum(RESHARE_WAITS),
+      guardians: indexes,
+      /** Time at which the reshare proceeds without them; null if it cannot. */
+      until: timestampField.nullable(),
+    }),
+  ),
   /** Backups that this node still lacks. Present only in the newest reshare, and only if there are any. */
   transfer: z
     .object({
@@ -174,7 +172,7 @@ export const invitationView = z.object({
   deadline: timestampField,
   successor: configView,
   /** Whether it switches the federation to suite 2, which cannot be undone. */
-  switchesSuite: z.boolean().optional(),
+  switchesSuite: z.boolean(),
   isAccepted: z.boolean(),
 });
 export type InvitationView = ReadonlyView<z.infer<typeof invitationView>>;

@@ -76,13 +76,13 @@ export const shareFilesResponse = z.object({
   since: z.int(),
   /**
    * The latest share file that was downloaded completely, and the number of backups committed since; null if the node
-   * knows of none. Scheduled files do not count. Earlier releases omit it.
+   * knows of none. Scheduled files do not count.
    */
-  kept: z.object({ at: timestampField, isOutdated: z.boolean(), since: z.int() }).nullable().optional(),
-  /** The download that was last shown again, and is said to be in another building. Absent up to 0.16. */
-  checked: checkedDownload.nullable().optional(),
-  /** When a later download with the current keys was made that has not been shown again. Absent up to 0.16. */
-  uncheckedAt: timestampField.nullable().optional(),
+  kept: z.object({ at: timestampField, isOutdated: z.boolean(), since: z.int() }).nullable(),
+  /** The download that was last shown again, and is said to be in another building. */
+  checked: checkedDownload.nullable(),
+  /** When a later download with the current keys was made that has not been shown again. */
+  uncheckedAt: timestampField.nullable(),
   schedule: z.object(schedule).nullable(),
   /** The error of the last scheduled run, if it failed. */
   problem: z.string().nullable(),

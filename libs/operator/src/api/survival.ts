@@ -14,13 +14,13 @@ const guardianCopy = z.object({
   state: z.enum(['unknown', 'none', 'earlier', 'incomplete', 'behind', 'current']),
   /** When its newest copy was made. */
   copiedAt: time.nullable(),
-  /** A download among its copies, and when it was last shown to its node. Absent up to 0.16. */
-  download: z.object({ at: time, checkedAt: time }).nullable().optional(),
+  /** A download among its copies, and when it was last shown to its node. */
+  download: z.object({ at: time, checkedAt: time }).nullable(),
   isDrillOverdue: z.boolean(),
   /** When its rescue sheet or storage was last set. */
   changedAt: time.nullable(),
-  /** The last change of each kind, the latest last. `other` if its release does not say what changed. Absent up to 0.16. */
-  changes: z.array(z.object({ kind: z.enum([...COPY_CHANGES, 'other']), at: time })).optional(),
+  /** The last change of each kind, the latest last. `other` if its report does not say what changed. */
+  changes: z.array(z.object({ kind: z.enum([...COPY_CHANGES, 'other']), at: time })),
 });
 
 const survivalAnswer = z.object({
@@ -91,10 +91,10 @@ export const survivalResponse = z.object({
   answer: survivalAnswer.nullable(),
   /** Null if the node knows of none besides `newerFiles`. */
   oldFiles: oldFilesView.nullable(),
-  /** Files that a former machine may have made after the restored one. No clean-up deletes them. Absent up to 0.14. */
-  newerFiles: newerFilesView.nullable().optional(),
-  /** What the storage keeps of deleted copies. Null without storage. Absent from earlier releases, which never looked. */
-  trash: trashView.nullable().optional(),
+  /** Files that a former machine may have made after the restored one. No clean-up deletes them. */
+  newerFiles: newerFilesView.nullable(),
+  /** What the storage keeps of deleted copies. Null without storage. */
+  trash: trashView.nullable(),
   /** What to do with a node that has left. */
   leaving: z.object({ step: z.enum(LEAVING_STEPS), until: time }).nullable(),
   /** This node's Node.js, if it is past its end of life. */

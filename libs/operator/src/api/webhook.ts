@@ -14,9 +14,9 @@ export const webhookResponse = z.object({
   /** The last delivery error. */
   lastError: z.string().nullable(),
   /** Number of queued messages that failed permanently, and are not retried until an admin resumes delivery. */
-  stopped: z.int().default(0),
+  stopped: z.int(),
   /** When the endpoint responded with 410. It then gets no requests until an admin resumes delivery. */
-  disabledAt: timestampField.nullable().default(null),
+  disabledAt: timestampField.nullable(),
 });
 export type WebhookResponse = ReadonlyView<z.infer<typeof webhookResponse>>;
 

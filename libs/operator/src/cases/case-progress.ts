@@ -1,11 +1,18 @@
 /** Decides a claim's stage and what waits for one guardian. The inbox, the case page, the CLI and mail all use it. */
 import { claimRules, tallyBallot } from '@wardkeep/protocol/internal';
 import type { CaseBackupFacts, CaseFacts } from './case-facts.js';
-import { CASE_TASKS, type CaseProgress, type CaseStage, type CaseTask } from './case-task.js';
+import {
+  CASE_TASKS,
+  type CaseProgress,
+  type CaseStage,
+  type CaseTask,
+  type TaskTopic,
+  topicNameOf,
+} from './case-task.js';
 import { findHeirsTask, nameTasks } from './heirs-tasks.js';
 import { objectionTasks } from './objections.js';
 
-type Task = Omit<CaseTask, 'backupIds'>;
+type Task = TaskTopic & Pick<CaseTask, 'occasion'>;
 
 /** The stages of a backup, most advanced first. */
 const BY_PROGRESS = ['ready', 'locked', 'waiting', 'matching', 'voting', 'vetoed'] as const;
@@ -72,13 +79,15 @@ function tasksOf(facts: CaseFacts, stage: CaseStage): readonly CaseTask[] {
   return [...objectionTasks(facts, stage), ...(isEarly ? beforeQuorum(facts).tasks : nameTasks(facts)), ...ofBackups];
 }
 
-/** One task of each kind, in the order in which to do them. */
+/** One task for each topic, in the order in which to do them. */
 function mergeTasks(all: readonly CaseTask[]): readonly CaseTask[] {
-  return CASE_TASKS.flatMap((kind) => {
-    const same = all.filter((task) => task.kind === kind);
+  const ordered = CASE_TASKS.flatMap((kind) => all.filter((task) => task.kind === kind));
+  return ordered.flatMap((first, at) => {
+    const isSame = (task: CaseTask): boolean => topicNameOf(task) === topicNameOf(first);
+    if (ordered.findIndex(isSame) < at) return [];
+    const same = ordered.filter(isSame);
     const backupIds = [...new Set(same.flatMap((task) => task.backupIds))];
-    const occasion = [...new Set(same.map((task) => task.occasion))].toSorted().join();
-    return same.length === 0 ? [] : [{ kind, backupIds, occasion }];
+    return { ...first, backupIds, occasion: [...new Set(same.map((task) => task.occasion))].toSorted().join() };
   });
 }
 

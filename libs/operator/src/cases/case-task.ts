@@ -7,6 +7,7 @@ export const CASE_TASKS = [
   'vote',
   'check-death',
   'confirm-name',
+  'question',
   'revoke-override',
   'override',
   'match',
@@ -41,13 +42,29 @@ export type CaseStage = (typeof CASE_STAGES)[number];
 export const OBJECTION_KINDS = ['link', 'operator', 'rejection'] as const;
 export type ObjectionKind = (typeof OBJECTION_KINDS)[number];
 
-export interface CaseTask {
-  readonly kind: CaseTaskKind;
+/**
+ * - `dispute`: another claim's report covers acts that stand in this claim's way.
+ * - `late-change`: a key changed an item after the certified death.
+ * - `other-name`: a key that has changed an item was reported under another name.
+ * - `unused-report`: this claim has ended without opening anything, and its report still stands.
+ */
+export const KEY_QUESTIONS = ['dispute', 'late-change', 'other-name', 'unused-report'] as const;
+export type KeyQuestionKind = (typeof KEY_QUESTIONS)[number];
+
+/** What a task asks. A case has at most one task for each topic. */
+export type TaskTopic =
+  | { readonly kind: Exclude<CaseTaskKind, 'question'> }
+  | { readonly kind: 'question'; readonly question: KeyQuestionKind };
+
+/** The kind of a task, or of its question. */
+export const topicNameOf = (topic: TaskTopic) => (topic.kind === 'question' ? topic.question : topic.kind);
+
+export type CaseTask = TaskTopic & {
   /** The backups that need it; empty if it concerns the whole claim. */
   readonly backupIds: readonly string[];
-  /** Distinguishes this task from an earlier one of the same kind on the same claim. */
+  /** Distinguishes this task from an earlier one with the same topic on the same claim. */
   readonly occasion: string;
-}
+};
 
 /** A claim as one guardian sees it. */
 export interface CaseProgress {

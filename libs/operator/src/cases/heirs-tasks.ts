@@ -11,9 +11,9 @@ import {
   tallyBallot,
 } from '@wardkeep/protocol/internal';
 import type { CaseBackupFacts, CaseFacts } from './case-facts.js';
-import type { CaseTask } from './case-task.js';
+import type { CaseTask, TaskTopic } from './case-task.js';
 
-type Task = Omit<CaseTask, 'backupIds'>;
+type Task = TaskTopic & Pick<CaseTask, 'occasion'>;
 
 const personsIn = ({ body }: Match, backupId: string) => body.backups.find((one) => one.backupId === backupId)?.persons;
 

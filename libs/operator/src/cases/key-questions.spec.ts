@@ -69,7 +69,7 @@ it('warns of a report under another name only if the key has changed the item si
 it('asks whether to revoke the standing reports of a claim that opened nothing', () => {
   const claim = report(divorced().enrol('b'));
   const tasks = () => questionsOnUnusedReports(datedOverridesOf(claim, claim.story.membership)).map(taskOfQuestion);
-  expect(tasks()).toMatchObject([{ kind: 'revoke-override', backupIds: ['a', 'b'] }]);
+  expect(tasks()).toMatchObject([{ kind: 'question', question: 'unused-report', backupIds: ['a', 'b'] }]);
   claim.revoke();
   expect(tasks()).toEqual([]);
 });

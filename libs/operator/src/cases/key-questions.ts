@@ -17,19 +17,11 @@ import {
   unsettledPolicies,
   voidFrom,
 } from '@wardkeep/protocol/internal';
-import type { CaseTask } from './case-task.js';
-
-/**
- * - `dispute`: another claim's report covers acts that stand in this claim's way.
- * - `late-change`: a key changed an item after the certified death.
- * - `other-name`: a key that has changed an item was reported under another name.
- * - `unused-report`: this claim has ended without opening anything, and its report still stands.
- */
-export const KEY_QUESTIONS = ['dispute', 'late-change', 'other-name', 'unused-report'] as const;
+import type { CaseTask, KeyQuestionKind } from './case-task.js';
 
 /** One question about one owner key. */
 export interface KeyQuestion {
-  readonly kind: (typeof KEY_QUESTIONS)[number];
+  readonly kind: KeyQuestionKind;
   readonly ownerKey: string;
   readonly backupIds: readonly string[];
   /** The date of the report, or the start of the day of death. */
@@ -54,7 +46,7 @@ const unanswered = (record: SeenItem, acts: readonly OwnerAct[]): OwnerAct[] =>
 const coversAny = (report: KeyOverride, acts: readonly OwnerAct[]): boolean =>
   acts.some(({ by, receivedAt }) => covers(report, by, receivedAt));
 
-function questionOn(kind: KeyQuestion['kind'], backupId: string, report: KeyOverride): KeyQuestion {
+function questionOn(kind: KeyQuestionKind, backupId: string, report: KeyOverride): KeyQuestion {
   const { ownerKey, since, claimId } = report;
   return { kind, ownerKey, since, claimId, backupIds: [backupId], proposesAdoption: false, occasion: String(since) };
 }
@@ -141,9 +133,9 @@ function mergeQuestions(all: readonly KeyQuestion[]): KeyQuestion[] {
   });
 }
 
-/** Released programs accept no new kind of task, so a question is a task of the kind that may answer it. */
 export const taskOfQuestion = ({ kind, ownerKey, backupIds, occasion }: KeyQuestion): CaseTask => ({
-  kind: kind === 'unused-report' ? 'revoke-override' : 'override',
+  kind: 'question',
+  question: kind,
   backupIds,
   occasion: [kind, ownerKey, occasion].join('/'),
 });

@@ -12,11 +12,13 @@ const NOTHING_BACK = { restored: [], undoesDeletion: false };
 const acts = [names(1, 'Ben'), names(10, 'Cara'), { ...names(15), conditions: null }, names(20, 'Cara', 'Thief')];
 
 it('shows whom a date makes the heir and whom it removes, for the items that it changes', () => {
-  expect(heirsAtDate({ acts }, 19)).toEqual([{ backupId: 'a', heirs: ['Cara'], removed: ['Thief'], ...NOTHING_BACK }]);
-  expect(heirsAtDate({ acts }, 5)).toEqual([
+  expect(heirsAtDate({ acts, otherKeys: [] }, 19)).toEqual([
+    { backupId: 'a', heirs: ['Cara'], removed: ['Thief'], ...NOTHING_BACK },
+  ]);
+  expect(heirsAtDate({ acts, otherKeys: [] }, 5)).toEqual([
     { backupId: 'a', heirs: ['Ben'], removed: ['Cara', 'Thief'], restored: ['Ben'], undoesDeletion: false },
   ]);
-  expect(heirsAtDate({ acts }, 20)).toEqual([]);
+  expect(heirsAtDate({ acts, otherKeys: [] }, 20)).toEqual([]);
 });
 
 it('removes nobody if another key has named heirs since', () => {
@@ -36,11 +38,13 @@ it('counts no conditions of another key that the case has voided already', () =>
 });
 
 it('does not take two unreadable names for one person', () => {
-  expect(heirsAtDate({ acts: [names(1, null), names(10, null)] }, 5)).toMatchObject([{ removed: [null] }]);
+  expect(heirsAtDate({ acts: [names(1, null), names(10, null)], otherKeys: [] }, 5)).toMatchObject([
+    { removed: [null] },
+  ]);
 });
 
 it('shows an heir who was struck out and comes back, although nobody is removed', () => {
-  expect(heirsAtDate({ acts: [names(1, 'Ben', 'Cara'), names(10, 'Cara')] }, 5)).toEqual([
+  expect(heirsAtDate({ acts: [names(1, 'Ben', 'Cara'), names(10, 'Cara')], otherKeys: [] }, 5)).toEqual([
     { backupId: 'a', heirs: ['Ben', 'Cara'], removed: [], restored: ['Ben'], undoesDeletion: false },
   ]);
 });
@@ -48,6 +52,7 @@ it('shows an heir who was struck out and comes back, although nobody is removed'
 it('shows a deletion that the date undoes, on that item only', () => {
   const history = {
     acts: [names(1, 'Ben'), { ...names(10), kind: 'deletion', conditions: null }, { ...names(12), backupId: 'b' }],
+    otherKeys: [],
   };
   expect(heirsAtDate(history, 5)).toMatchObject([
     { backupId: 'a', heirs: ['Ben'], restored: [], undoesDeletion: true },

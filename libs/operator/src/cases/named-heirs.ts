@@ -30,11 +30,11 @@ export interface HeirsAtDate {
 export function heirsAtDate(
   history: {
     readonly acts: readonly (Naming & { readonly notBefore: number; readonly notAfter: number })[];
-    readonly otherKeys?: readonly (Naming & { readonly isVoid?: boolean | undefined })[] | undefined;
+    readonly otherKeys: readonly (Naming & { readonly isVoid?: boolean | undefined })[];
   },
   since: number | null,
 ): HeirsAtDate[] {
-  const { acts, otherKeys = [] } = history;
+  const { acts, otherKeys } = history;
   const own = acts.filter((act) => effectOfDate(act, since) === 'void');
   const voided: Naming[] = [...own, ...otherKeys.filter(({ isVoid }) => isVoid === true)];
   const standing = [...acts, ...otherKeys].filter((act) => !voided.includes(act));

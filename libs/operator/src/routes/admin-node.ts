@@ -1,6 +1,6 @@
 /** Admin routes for this node's card, root key, health and log. */
 import { ADMIN, NO_LOGIN, type RouteTable, VIEWER } from '@wardkeep/protocol/internal';
-import { conditionsQuery, conditionsResponse } from '../api/conditions.js';
+import { conditionsResponse } from '../api/conditions.js';
 import { cardResponse, membersResponse, nodeRequest } from '../api/federation.js';
 import { cardCheckRequest, cardCheckResponse, firstRunRequest, firstRunResponse } from '../api/first-run.js';
 import { automaticRepairRequest, backupHealthResponse } from '../api/health.js';
@@ -172,7 +172,6 @@ export const ADMIN_NODE_API = {
     path: '/admin/v1/conditions',
     summary: 'List the health conditions',
     access: VIEWER,
-    query: conditionsQuery,
     response: conditionsResponse,
   },
   members: {

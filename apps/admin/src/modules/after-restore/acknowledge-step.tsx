@@ -15,13 +15,13 @@ function OwnProgress({ putBack, outlook }: StepProps & { readonly putBack: NewIn
     ({ index, state }) => (state === 'away' || state === 'unready') && missing.includes(index),
   );
   const able = outlook.guardians.filter(({ state }) => state === 'ready' || state === 'paused').length;
-  const isShort = needsDeclaration === true || (silent.length > 0 && able < needed);
-  const mayDeclare = isShort && generation !== null && isDeclared !== true;
+  const isShort = needsDeclaration || (silent.length > 0 && able < needed);
+  const mayDeclare = isShort && generation !== null && !isDeclared;
   return (
     <>
       {isRestored ? null : <Text size="sm">{t('putBack.unexpected')}</Text>}
       <Text size="sm">{t('putBack.acknowledged', { count: acknowledged.length, needed })}</Text>
-      {silent.length === 0 || needsDeclaration === true ? null : (
+      {silent.length === 0 || needsDeclaration ? null : (
         <>
           <Text size="sm">{t('putBack.missing', { names: format.list(silent.map(({ name }) => name)) })}</Text>
           <ForAdmins>
@@ -40,7 +40,7 @@ function OwnProgress({ putBack, outlook }: StepProps & { readonly putBack: NewIn
         </>
       ) : null}
       {mayDeclare ? (
-        <DeclarationForm reason={t(needsDeclaration === true ? 'putBack.declareText' : 'putBack.goneForGood')} />
+        <DeclarationForm reason={t(needsDeclaration ? 'putBack.declareText' : 'putBack.goneForGood')} />
       ) : null}
     </>
   );

@@ -51,17 +51,16 @@ export default function SetupPage(props: {
     onSuccess: () => queries.invalidateQueries(),
   });
   const [isKnownHere] = useState(hasUsedPasskey);
-  const hasRunBefore = setup.canRestore === true && (isKnownHere || setup.isCalledAsGuardian === true);
+  const hasRunBefore = setup.canRestore && (isKnownHere || setup.isCalledAsGuardian === true);
   const [title, text] = HEADINGS[isRestored ? 'restored' : hasRunBefore ? 'empty' : 'new'];
-  const restore =
-    setup.canRestore === true ? (
-      <SectionCard title={t('setup.replacing')} text={t('setup.replacingText')}>
-        {hasRunBefore ? null : <Text size="sm">{t('setup.disk.hint')}</Text>}
-        <Button variant="default" fullWidth onClick={onRestore}>
-          {t('restore.title')}
-        </Button>
-      </SectionCard>
-    ) : null;
+  const restore = setup.canRestore ? (
+    <SectionCard title={t('setup.replacing')} text={t('setup.replacingText')}>
+      {hasRunBefore ? null : <Text size="sm">{t('setup.disk.hint')}</Text>}
+      <Button variant="default" fullWidth onClick={onRestore}>
+        {t('restore.title')}
+      </Button>
+    </SectionCard>
+  ) : null;
   return (
     <Page title={t(title)} text={t(text, { node: setup.nodeName })}>
       {/* The start page leads to the rest of the restore, wherever this tab was before. */}

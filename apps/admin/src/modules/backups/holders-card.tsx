@@ -50,7 +50,7 @@ function Findings({
 
 /** The last comparison with the other guardians. */
 export function HoldersCard({
-  health: { replication, uncompared = 0 },
+  health: { replication, uncompared },
 }: {
   readonly health: BackupHealthResponse;
 }): React.JSX.Element {

@@ -119,7 +119,7 @@ function RepairAction({ stage }: Pick<Repair, 'stage'>): React.JSX.Element | nul
   );
 }
 
-function RepairStage({ stage, automaticAt, waitingFor, agreedBy = [], problem }: Repair): React.JSX.Element {
+function RepairStage({ stage, automaticAt, waitingFor, agreedBy, problem }: Repair): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
   const nameOf = useGuardianName();

@@ -17,7 +17,7 @@ const CASES = [
     words: ['thank', 'year'],
     openedAt: 2,
     approvals: 2,
-    status: 'approved',
+    progress: { stage: 'approved', tasks: [] },
     assignedTo: 'nora',
   },
   {
@@ -29,8 +29,7 @@ const CASES = [
     lastNote: 'Calls at noon',
   },
 ].map((summary) => ({
-  status: 'open',
-  needsVote: summary.claimId === 'Zc3',
+  progress: { stage: 'voting', tasks: summary.claimId === 'Zc3' ? [{ kind: 'vote' }] : [] },
   assignedTo: null,
   lastNote: null,
   ...summary,

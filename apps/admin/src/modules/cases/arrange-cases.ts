@@ -1,8 +1,8 @@
-import { CASE_STAGES, type CaseSummary, progressOfCase } from '@wardkeep/operator';
+import { CASE_STAGES, type CaseSummary } from '@wardkeep/operator';
 
 /** Cases with a task come first, and the others by stage. */
 function rankOf(summary: CaseSummary): number {
-  const { stage, tasks } = progressOfCase(summary);
+  const { stage, tasks } = summary.progress;
   return CASE_STAGES.indexOf(stage) - (tasks.length > 0 ? CASE_STAGES.length : 0);
 }
 

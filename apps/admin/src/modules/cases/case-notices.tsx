@@ -1,5 +1,5 @@
 import { Button, Text } from '@mantine/core';
-import { type CasesResponse, progressOfCase } from '@wardkeep/operator';
+import { type CasesResponse, topicNameOf } from '@wardkeep/operator';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 
@@ -36,9 +36,9 @@ export function useCaseNotices(todo: CasesResponse | undefined): void {
   useEffect(() => {
     if (todo === undefined) return;
     const tasks = todo.cases.flatMap((summary) =>
-      progressOfCase(summary).tasks.map(({ kind }) => `${summary.claimId}/${kind}`),
+      summary.progress.tasks.map((task) => `${summary.claimId}/${topicNameOf(task)}`),
     );
-    const count = todo.groups?.todo ?? 0;
+    const count = todo.groups.todo;
     const before = known.current;
     known.current = { tasks, count };
     if (before === null || count < before.count) return;

@@ -1,4 +1,4 @@
-import { type CaseKey, type CaseTaskKind, type CaseView, isOpenQuestion, progressOfCase } from '@wardkeep/operator';
+import type { CaseKey, TaskView, CaseView } from '@wardkeep/operator';
 import { LIMITS } from '@wardkeep/protocol/internal';
 import { backupsWithTask, isInReach, isUnderWay } from './case-state.js';
 
@@ -34,7 +34,7 @@ const when = (isOpen: boolean, screen: CaseScreen): CaseScreen[] => (isOpen ? [s
 function approverFlows(caseView: CaseView, self: number | null): CaseScreen[] {
   const { names = [], laterChecks = [], mayMatch = false } = caseView.heirs ?? {};
   const omitsName = names.some(
-    ({ isSearched, confirmedBy = [] }) => isSearched === false && confirmedBy.every((index) => index !== self),
+    ({ isSearched, confirmedBy }) => !isSearched && confirmedBy.every((index) => index !== self),
   );
   const sawOnlyCopy =
     deathStatedBy(self, caseView)?.check === 'copy' && laterChecks.every(({ guardian }) => guardian !== self);
@@ -56,7 +56,7 @@ function approverFlows(caseView: CaseView, self: number | null): CaseScreen[] {
 
 /** A claim that has opened everything can still take it over, so objections outlast the other flows. */
 function objectionFlows(caseView: CaseView, now: number): CaseScreen[] {
-  const isAsked = progressOfCase(caseView).tasks.some(({ kind }) => kind === 'objection');
+  const isAsked = caseView.progress.tasks.some(({ kind }) => kind === 'objection');
   const isLive = isUnderWay(caseView, now);
   return [
     ...when(isAsked, 'objection'),
@@ -78,7 +78,7 @@ export function keysOf({ overriddenKeys = [], otherOverrides = [], formerKeys = 
 function keyFlows(caseView: CaseView): CaseScreen[] {
   const { overriddenKeys = [], keyQuestions = [] } = caseView;
   return [
-    ...keyQuestions.flatMap((each) => when(isOpenQuestion(each), `question.${each.id}`)),
+    ...keyQuestions.flatMap((each) => when(each.isOpen, `question.${each.id}`)),
     ...keysOf(caseView).flatMap((key) => when(key.toOverride !== null, keyScreen(key))),
     ...overriddenKeys.flatMap(({ ownerKey, mayRevoke }) => when(mayRevoke, `revoke.${ownerKey}`)),
   ];
@@ -90,7 +90,7 @@ export function openFlows(caseView: CaseView, self: number | null, now: number):
   if (!isUnderWay(caseView, now)) return lasting;
   return [
     ...lasting,
-    ...when(progressOfCase(caseView).stage === 'unadmitted', 'admit'),
+    ...when(caseView.progress.stage === 'unadmitted', 'admit'),
     ...when(caseView.ownDecision === null, 'vote'),
     ...(caseView.ownDecision === 'approve' ? approverFlows(caseView, self) : []),
     ...when(caseView.ownDecision !== 'reject', 'reject'),
@@ -103,33 +103,27 @@ export function openFlows(caseView: CaseView, self: number | null, now: number):
   ];
 }
 
-function flowsOfTask(caseView: CaseView, kind: CaseTaskKind, backupIds: readonly string[]): CaseScreen[] {
+function flowsOfTask(caseView: CaseView, task: TaskView): CaseScreen[] {
+  if (task.kind === 'question')
+    return (caseView.keyQuestions ?? []).flatMap(({ id, kind }) => when(kind === task.question, `question.${id}`));
+  const { kind, backupIds } = task;
   // Only approvers confirm a death or override, so the others vote first.
   if (kind === 'check-death') return ['vote', 'confirm-death'];
   if (kind === 'rematch' || kind === 'documents') return ['match'];
   if (kind === 'match-will') return backupIds.map((id) => `will-match.${id}` as const);
   const keys = (caseView.overriddenKeys ?? []).filter(({ tasks }) => tasks.includes(kind));
-  const questions = (caseView.keyQuestions ?? [])
-    .filter((each) => (each.kind === 'unused-report') === (kind === 'revoke-override'))
-    .map(({ id }) => `question.${id}` as const);
-  if (kind === 'revoke-override') return [...questions, ...keys.map(({ ownerKey }) => `revoke.${ownerKey}` as const)];
+  if (kind === 'revoke-override') return keys.map(({ ownerKey }) => `revoke.${ownerKey}` as const);
   if (kind !== 'override' && kind !== 'unlock') return [kind];
   const ofBackups = backupsWithTask(caseView, kind).map(({ manifestId }) => `${kind}.${manifestId}` as const);
   return kind === 'unlock'
     ? ofBackups
-    : [
-        ...questions,
-        'vote',
-        ...keys.map(keyScreen),
-        ...ofBackups,
-        ...backupIds.map((id) => `will-override.${id}` as const),
-      ];
+    : ['vote', ...keys.map(keyScreen), ...ofBackups, ...backupIds.map((id) => `will-override.${id}` as const)];
 }
 
 /** Each waiting task with the flow that does it, in the order in which to do them. */
 export function taskFlows(caseView: CaseView, open: readonly CaseScreen[]) {
-  return progressOfCase(caseView).tasks.flatMap(({ kind, backupIds }) => {
-    const screen = flowsOfTask(caseView, kind, backupIds).find((each) => open.includes(each));
-    return screen === undefined ? [] : [{ kind, screen }];
+  return caseView.progress.tasks.flatMap((task) => {
+    const screen = flowsOfTask(caseView, task).find((each) => open.includes(each));
+    return screen === undefined ? [] : [{ kind: task.kind, screen }];
   });
 }

@@ -1,5 +1,5 @@
 /** Derives the case page's actions and messages from a case's status. */
-import { type CaseBackup, type CaseView, findLookupGap, progressOfCase } from '@wardkeep/operator';
+import { type CaseBackup, type CaseView, findLookupGap } from '@wardkeep/operator';
 import { isFinalClaimStatus, LIMITS } from '@wardkeep/protocol/internal';
 
 /** Includes vetoed claims, because only an approver can override a stolen key. */
@@ -11,7 +11,7 @@ export function isUnderWay(
   now: number,
 ): boolean {
   if (caseView.status !== 'released') return isDecidable(caseView);
-  if (caseView.heirs?.names.some(({ isSearched }) => isSearched === false) === true) return now <= caseView.expiresAt;
+  if (caseView.heirs?.names.some(({ isSearched }) => !isSearched) === true) return now <= caseView.expiresAt;
   const hasBackup = caseView.backups.some((each) => isInReach(each) && each.status !== 'released');
   const hasWill = (caseView.wills ?? []).some(({ status }) => status !== 'taken-over' && status !== 'expired');
   return now <= caseView.expiresAt && (hasBackup || hasWill);
@@ -29,13 +29,13 @@ export const hasReleaseDate = (caseView: CaseView, backup: CaseBackup, now: numb
 export const isGuessed = ({ guesses }: CaseBackup): boolean => guesses.limit <= LIMITS.guessLimitMaximum;
 
 /** Whether the claim can open a version, or could once an override has undone its deletion or renaming. */
-export function isInReach({ isSuperseded, unclaimable, renamedAt = null }: CaseBackup): boolean {
+export function isInReach({ isSuperseded, unclaimable, renamedAt }: CaseBackup): boolean {
   return !isSuperseded || unclaimable === 'deleted' || renamedAt !== null;
 }
 
 /** The current versions of the backups on which a task of this kind waits. */
 export function backupsWithTask(caseView: CaseView, kind: 'unlock' | 'override'): readonly CaseBackup[] {
-  const ids = progressOfCase(caseView).tasks.find((task) => task.kind === kind)?.backupIds ?? [];
+  const ids = caseView.progress.tasks.find((task) => task.kind === kind)?.backupIds ?? [];
   return ids.flatMap((id) => caseView.backups.findLast((each) => each.backupId === id && isInReach(each)) ?? []);
 }
 
@@ -55,7 +55,7 @@ export function noBackupMessage(caseView: CaseView): string {
 
 /** The message that explains a case's stage. */
 export function meaningOf(caseView: CaseView): string {
-  const { stage, isDisputed } = progressOfCase(caseView);
+  const { stage, isDisputed } = caseView.progress;
   if (stage === 'vetoed' && isDisputed === true) return 'case.meaning.disputed';
   if (stage === 'ready' && caseView.isDateEstimated === true) return 'case.overHere';
   if (stage === 'approved' && caseView.practice) return 'case.practiceOver';
@@ -68,9 +68,7 @@ export function meaningOf(caseView: CaseView): string {
  * by push, and must then be able to record another guardian's bounce.
  */
 export const hasBounces = ({ sendsMail, backups }: CaseView): boolean =>
-  backups.some(
-    ({ heirs }) => heirs !== null && (sendsMail === true || (heirs.notifiedAt ?? heirs.bouncedAt ?? null) !== null),
-  );
+  backups.some(({ heirs }) => heirs !== null && (sendsMail || (heirs.notifiedAt ?? heirs.bouncedAt ?? null) !== null));
 
 /** Local noon of a calendar day (YYYY-MM-DD). `Date.parse` gives UTC midnight, which is the day before in America. */
 export const noonOf = (day: string): number => new Date(`${day}T12:00`).getTime();

@@ -16,7 +16,7 @@ export function CaseStatus({ caseView }: { readonly caseView: CaseView }): React
     caseView.approvalsNeeded,
     ...caseView.backups.map((each) => (each.isSuperseded ? 0 : each.approvalsNeeded)),
   );
-  const hasOthers = caseView.earlierClaims.length + (caseView.contestedClaims?.length ?? 0) > 0;
+  const hasOthers = caseView.earlierClaims.length + caseView.contestedClaims.length > 0;
   return (
     <SectionCard title={t('case.standing')} aside={<StatusBadges summary={caseView} />}>
       <CaseMeaning caseView={caseView} />

@@ -25,6 +25,7 @@ describe('when the timeline of a case is built', () => {
   });
 
   it('lists only signed statements until the claim is approved', () => {
-    expect(caseSteps({ timeline, votes, approvedAt: null })).toHaveLength(4);
+    const progress = { stage: 'voting', tasks: [], hasVeto: false, waitEndsAt: null } as const;
+    expect(caseSteps({ timeline, votes, approvedAt: null, progress })).toHaveLength(4);
   });
 });

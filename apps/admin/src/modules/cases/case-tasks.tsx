@@ -1,5 +1,5 @@
 import { Alert, Stack, Text } from '@mantine/core';
-import { type CaseView, progressOfCase } from '@wardkeep/operator';
+import type { CaseView } from '@wardkeep/operator';
 import { Icon } from '@wardkeep/ui';
 import { useContext } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -9,13 +9,13 @@ import { OpenScreens, ScreenLink } from './screen-link.js';
 /** Says what waits for this guardian, and leads to it. */
 export function TaskNotice(props: { readonly caseView: CaseView; readonly mayAct: boolean }): React.JSX.Element | null {
   const { t } = useTranslation();
-  const { tasks } = progressOfCase(props.caseView);
+  const { tasks } = props.caseView.progress;
   const [first] = taskFlows(props.caseView, useContext(OpenScreens));
   if (tasks.length === 0) return null;
   return (
     <Alert color="orange" role="status" icon={<Icon name="flag" />} title={t('task.title')}>
       <Stack gap="xs" align="flex-start">
-        {tasks.map(({ kind }) => (
+        {[...new Set(tasks.map(({ kind }) => kind))].map((kind) => (
           <Text key={kind} size="sm">
             {t(`task.text.${kind}`)}
           </Text>

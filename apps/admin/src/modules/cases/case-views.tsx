@@ -1,5 +1,5 @@
 import { Button, Group, Stack, Text } from '@mantine/core';
-import { type CaseView, knownWaitEnd, progressOfCase } from '@wardkeep/operator';
+import { type CaseView, knownWaitEnd } from '@wardkeep/operator';
 import { Hint, Icon, Page, SectionCard, useFormat, useNow } from '@wardkeep/ui';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -49,7 +49,7 @@ export function InboxLink(): React.JSX.Element {
 export function CaseOverview({ caseView, mayAct }: Props): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
-  const { stage, waitEndsAt } = progressOfCase(caseView);
+  const { stage, waitEndsAt } = caseView.progress;
   const until = stage === 'waiting' ? knownWaitEnd(caseView) : null;
   return (
     <Stack maw="38rem" mx="auto">
@@ -62,7 +62,7 @@ export function CaseOverview({ caseView, mayAct }: Props): React.JSX.Element {
         ) : (
           <Text>{t('case.until', { time: format.time(until) })}</Text>
         )}
-        {caseView.sendsMail === true && caseView.heirs !== null && waitEndsAt !== null ? (
+        {caseView.sendsMail && caseView.heirs !== null && waitEndsAt !== null ? (
           <Text>{t('bounce.reminder')}</Text>
         ) : null}
         {caseView.isDateEstimated === true && caseView.awaitedGuardians === undefined ? (

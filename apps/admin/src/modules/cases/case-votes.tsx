@@ -78,7 +78,7 @@ export function CaseVotes({ caseView }: { readonly caseView: CaseView }): React.
           </li>
         ))}
       </ul>
-      {caseView.heirs?.laterChecks?.map(({ id, name, check, issuedAt }) => (
+      {caseView.heirs?.laterChecks.map(({ id, name, check, issuedAt }) => (
         <Text key={id} size="sm">
           {t('votes.later', { name, time: format.time(issuedAt), check: t(`death.checks.${check}`) })}
         </Text>

@@ -1,5 +1,5 @@
 import { Alert } from '@mantine/core';
-import { type CaseView, progressOfCase } from '@wardkeep/operator';
+import type { CaseView } from '@wardkeep/operator';
 import { Icon, useFormat, useNow } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
@@ -38,7 +38,7 @@ function OtherClaims(props: { readonly title: string; readonly claims: Claims })
             <Link to={`/cases/${claimId}`}>
               {format.time(openedAt)}, {t(`status.${status}`)}
             </Link>
-            {kind === undefined ? null : `. ${t(`case.kind.${kind}`)}`}
+            {`. ${t(`case.kind.${kind}`)}`}
           </li>
         ))}
       </ul>
@@ -51,10 +51,10 @@ export function CaseWarnings({ caseView }: { readonly caseView: CaseView }): Rea
   const { t } = useTranslation();
   const format = useFormat();
   const now = useNow(60_000);
-  const { hasVeto, isDisputed = false } = progressOfCase(caseView);
+  const { hasVeto, isDisputed = false } = caseView.progress;
   const vetoedAt = caseView.vetoes.at(-1)?.issuedAt;
   const { rivals = [], holds = [] } = caseView.heirs ?? {};
-  const { contradictions = [], contestedClaims = [] } = caseView;
+  const { contradictions, contestedClaims } = caseView;
   const earlier = without(caseView.earlierClaims, [...rivals, ...contradictions, ...contestedClaims]);
   const verdicts = useVoteVerdicts(caseView);
   const doubtful = caseView.votes.filter(

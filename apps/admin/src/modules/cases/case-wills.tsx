@@ -18,7 +18,7 @@ function WillFacts({ will }: { readonly will: CaseWill }): React.JSX.Element {
   const now = useNow(60_000);
   const { deletedAt, changedAt, overriddenAt, isDisputed = false } = will;
   const named = will.named.map(readableDisplay).map((name, at) => {
-    const namedAt = will.namedAt?.[at] ?? null;
+    const namedAt = will.namedAt[at] ?? null;
     return namedAt === null ? name : `${name}, ${t('changes.namedAt', { date: format.date(namedAt) })}`;
   });
   const facts = [

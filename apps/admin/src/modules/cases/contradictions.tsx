@@ -42,7 +42,7 @@ export function Contradictions({ caseView }: { readonly caseView: CaseView }): R
   const format = useFormat();
   const now = useNow(60_000);
   const mayDecide = useMe().data?.role !== 'viewer' && isUnderWay(caseView, now);
-  const { contradictions = [], kind } = caseView;
+  const { contradictions, kind } = caseView;
   if (contradictions.length === 0 || (kind === 'recovery' && !isUnderWay(caseView, now))) return null;
   return (
     <Alert color="red" icon={<Icon name="info" />} title={t(`alive.title.${kind}`)}>

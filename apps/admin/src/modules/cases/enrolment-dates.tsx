@@ -8,13 +8,10 @@ interface Props {
 }
 
 /** A renamed item gets both dates, because anyone can move an old backup to another person's name. */
-export function EnrolmentDates({
-  item: { enrolledAt, firstEnrolledAt = enrolledAt },
-}: Props): React.JSX.Element | null {
+export function EnrolmentDates({ item: { enrolledAt, firstEnrolledAt } }: Props): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
   const now = useNow(60_000);
-  if (enrolledAt === undefined || firstEnrolledAt === undefined) return null;
   const dated = (at: number): string => `${format.date(at)} (${format.relative(Math.min(at, now), now)})`;
   const isRenamed = firstEnrolledAt < enrolledAt;
   return (

@@ -1,5 +1,5 @@
 import { Box, Button, Chip, Group, Modal, Stack, Text, TextInput, UnstyledButton } from '@mantine/core';
-import { type CaseSummary, progressOfCase } from '@wardkeep/operator';
+import type { CaseSummary } from '@wardkeep/operator';
 import { CopyText, EmptyState, ErrorNotice, Icon, Page, SectionCard, useFormat, useNow } from '@wardkeep/ui';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -18,7 +18,7 @@ const isFilter = (text: string | null): text is FilterName => text !== null && O
 function CaseRow({ summary, now }: { readonly summary: CaseSummary; readonly now: number }): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
-  const { stage, tasks } = progressOfCase(summary);
+  const { stage, tasks } = summary.progress;
   // An owner can require more approvals than the quorum.
   const isShort = summary.approvals >= summary.approvalsNeeded && (stage === 'voting' || summary.needsVote);
   return (

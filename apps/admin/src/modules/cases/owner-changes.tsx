@@ -9,7 +9,7 @@ import { readableName } from './readable-name.js';
 export function OwnerChanges({ backup }: { readonly backup: CaseBackup }): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
-  const { deletedAt = null, isSuperseded, heirs } = backup;
+  const { deletedAt, isSuperseded, heirs } = backup;
   const { change, named = [] } = heirs ?? {};
   return (
     <>

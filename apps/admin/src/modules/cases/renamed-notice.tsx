@@ -4,7 +4,7 @@ import { Icon, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 
 /** Says when a backup or will left the claimed name, since an override must be dated before that. */
-export function RenamedNotice({ renamedAt = null }: Pick<CaseBackup, 'renamedAt'>): React.JSX.Element | null {
+export function RenamedNotice({ renamedAt }: Pick<CaseBackup, 'renamedAt'>): React.JSX.Element | null {
   const { t } = useTranslation();
   const format = useFormat();
   if (renamedAt === null) return null;

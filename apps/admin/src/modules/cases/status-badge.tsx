@@ -1,5 +1,5 @@
 import { Badge, Group } from '@mantine/core';
-import { type CaseStage, type CaseSummary, progressOfCase } from '@wardkeep/operator';
+import type { CaseStage, CaseSummary } from '@wardkeep/operator';
 import { useTranslation } from 'react-i18next';
 
 const COLORS: Readonly<Record<CaseStage, string>> = {
@@ -19,7 +19,7 @@ const COLORS: Readonly<Record<CaseStage, string>> = {
 
 export function StatusBadges({ summary }: { readonly summary: CaseSummary }): React.JSX.Element {
   const { t } = useTranslation();
-  const { stage, tasks, hasVeto, isDisputed = false } = progressOfCase(summary);
+  const { stage, tasks, hasVeto, isDisputed = false } = summary.progress;
   return (
     <Group gap={6} component="span">
       {summary.practice ? (
@@ -27,7 +27,7 @@ export function StatusBadges({ summary }: { readonly summary: CaseSummary }): Re
           {t('case.practice')}
         </Badge>
       ) : null}
-      {tasks.map(({ kind }) => (
+      {[...new Set(tasks.map(({ kind }) => kind))].map((kind) => (
         <Badge key={kind} color={kind === 'objection' ? 'red' : 'orange'}>
           {t(`task.badge.${kind}`)}
         </Badge>

@@ -10,7 +10,6 @@ import {
   type CasesResponse,
   type CaseSummary,
   isInCaseGroup,
-  progressOfCase,
 } from '@wardkeep/operator';
 import { isClosedStatus } from '@wardkeep/protocol/internal';
 import { call } from '../../api/request.js';
@@ -27,7 +26,7 @@ interface Filter {
 
 const group = (status: Filter['status'], name: CaseGroup): Filter => ({
   status,
-  fits: (summary) => isInCaseGroup(name, progressOfCase(summary)),
+  fits: (summary) => isInCaseGroup(name, summary.progress),
 });
 
 /** The names occur in links, so `vote` has kept its name although it covers every task. */
@@ -48,7 +47,7 @@ export function countOf(name: FilterName, { counts, groups }: Pick<CasesResponse
   const closed = rejected + vetoed + withdrawn + expired;
   if (name === 'released' || name === 'closed' || name === 'all')
     return { released, closed, all: open + approved + released + closed }[name];
-  return groups?.[name === 'vote' ? 'todo' : name] ?? 0;
+  return groups[name === 'vote' ? 'todo' : name];
 }
 
 /** Polling interval. The end of a waiting period or of a claim raises no event. */

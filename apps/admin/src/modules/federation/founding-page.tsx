@@ -18,7 +18,6 @@ import { useTranslation } from 'react-i18next';
 import { Link, Navigate } from 'react-router';
 import { useAdminQuery, useCard, useFederation, useIsFirstRun, useMe } from '../../api/queries.js';
 import { Loading } from '../../shell/loading.js';
-import { Fold } from '../cases/fold.js';
 import { Invitation } from '../reshare/invitation.js';
 import { useCardDraft } from './card-draft.js';
 import { NodeForm } from './node-form.js';
@@ -41,15 +40,10 @@ export function OwnCard({ card }: { readonly card: CardResponse }): React.JSX.El
     <Stack>
       <Title order={3}>{t('cards.own')}</Title>
       <Hint>{t('cards.ownText')}</Hint>
-      {/* Nobody sees a QR code's text, so it has the form that every release reads. */}
       <QrCode text={card.card} label={t('cards.ownQr', { name: card.name })} />
       <Group justify="center">
         <CopyText text={code} label={t('cards.copy')} />
       </Group>
-      <Fold label={t('cards.refused')}>
-        <Hint>{t('cards.refusedText')}</Hint>
-        <CopyText text={card.card} label={t('cards.copyOlder')} />
-      </Fold>
     </Stack>
   );
 }

@@ -24,7 +24,7 @@ export function MaySwitchHint(): React.JSX.Element | null {
 export function OldCardsNotice({ config }: { readonly config: ConfigView }): React.JSX.Element | null {
   const { t } = useTranslation();
   const format = useFormat();
-  const names = config.guardians.filter(({ offersSuite2 }) => offersSuite2 === false).map(({ name }) => name);
+  const names = config.guardians.filter(({ offersSuite2 }) => !offersSuite2).map(({ name }) => name);
   if (names.length === 0) return null;
   return (
     <Alert color="yellow" icon={<Icon name="info" />} title={t('suite.oldCards')} role="status">

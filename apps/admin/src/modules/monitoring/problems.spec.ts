@@ -9,7 +9,14 @@ const view = (id: ConditionId, more: Partial<ConditionView> = {}): ConditionView
   ...FACTS,
   ...more,
 });
-const repair = { stage: 'none' as const, isAutomatic: false, automaticAt: null, waitingFor: [], problem: null };
+const repair = {
+  stage: 'none' as const,
+  isAutomatic: false,
+  automaticAt: null,
+  waitingFor: [],
+  agreedBy: [],
+  problem: null,
+};
 const kindsOf = (...args: Parameters<typeof listProblems>) => listProblems(...args).map(({ kind }) => kind);
 
 describe('the problems on the Health page', () => {

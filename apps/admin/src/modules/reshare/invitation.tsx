@@ -47,7 +47,7 @@ export function Invitation({ invitation, isAdmin }: Props): React.JSX.Element {
           </li>
         ))}
       </ul>
-      {invitation.switchesSuite === true ? <SwitchNotice /> : null}
+      {invitation.switchesSuite ? <SwitchNotice /> : null}
       <SizeFacts size={FederationSize.of(guardians.length, recoverThreshold, approvalThreshold)} />
       <Text fw={600}>{t('reshare.words')}</Text>
       <Hint>{t('reshare.wordsText')}</Hint>

@@ -152,7 +152,7 @@ export function ResharePanel({ reshare, isAdmin }: Props): React.JSX.Element {
         title={t('reshare.by', { name: namesOf([proposedBy])[0] })}
         text={isDisputed ? undefined : t('reshare.byText', times)}
       >
-        {reshare.switchesSuite === true ? <SwitchNotice /> : null}
+        {reshare.switchesSuite ? <SwitchNotice /> : null}
         <WhoFacts joins={namesOf(joining)} leaves={namesOf(leaving)} stays={namesOf(staying)} />
         <Facts
           facts={[

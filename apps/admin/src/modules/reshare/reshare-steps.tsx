@@ -15,7 +15,7 @@ function Waits({ reshare }: Props): React.JSX.Element[] {
   const { t } = useTranslation();
   const format = useFormat();
   const namesOf = useNames(reshare);
-  return (reshare.waits ?? [])
+  return reshare.waits
     .filter(({ what }) => !['agreement', 'freezes', 'prepared', 'settlement', 'activation'].includes(what))
     .map(({ what, guardians, until }) => (
       <Text size="sm" mt={6} key={what}>

@@ -23,7 +23,7 @@ function SwitchSuite({ isAdmin }: Pick<Props, 'isAdmin'>): React.JSX.Element {
     done: t('reshare.proposed'),
     onDone: () => void navigate('/renewal'),
   });
-  if (running !== undefined) return <Text>{t(running.switchesSuite === true ? 'suite.switching' : 'suite.busy')}</Text>;
+  if (running !== undefined) return <Text>{t(running.switchesSuite ? 'suite.switching' : 'suite.busy')}</Text>;
   if (!isAdmin) return <Text>{t('reshare.onlyAdmin')}</Text>;
   return (
     <>
@@ -53,7 +53,7 @@ export function SuiteSection(props: Props): React.JSX.Element {
   return (
     <SectionCard title={t('suite.title')} text={t(hasSuite2 ? 'suite.on' : 'suite.off')}>
       <ErrorNotice error={error} />
-      {usage?.suite2Backups === undefined ? null : (
+      {usage === undefined ? null : (
         <Facts
           facts={[
             [t('suite.without'), format.number(usage.backups - usage.suite2Backups)],

@@ -11,7 +11,7 @@ export const isCopyOutdated = ({ kept, last }: ShareFilesResponse): boolean => (
 export function KeptCopy({ files }: { readonly files: ShareFilesResponse }): string {
   const { t } = useTranslation();
   const format = useFormat();
-  const { kept = null, checked = null, uncheckedAt = null, last } = files;
+  const { kept, checked, uncheckedAt, last } = files;
   const status = useCopies().data;
   const newest = status !== undefined && areCounted(status) ? status.copies[0] : undefined;
   if (newest !== undefined) {

@@ -34,7 +34,7 @@ export function SurvivalCard({ answer, now }: Props): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
   const lines = answer.guardians.flatMap((guardian) => {
-    const { index, name, state, copiedAt, download = null, isDrillOverdue, changes = [] } = guardian;
+    const { index, name, state, copiedAt, download, isDrillOverdue, changes } = guardian;
     const when = format.relative(copiedAt ?? now, now);
     const sentences = [
       ...(state === 'current' ? [] : [t(`survival.states.${state}`, { name, when })]),

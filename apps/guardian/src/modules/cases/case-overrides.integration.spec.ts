@@ -96,7 +96,7 @@ describeOnBothEngines('a case about a stolen key', (databases) => {
     ['a quorum has', () => signAs(node.quorum.at(-1)!, STOLEN)],
   ])('shows beside another key’s date which conditions are void, once %s signed for this key', async (_, answer) => {
     const voided = async () =>
-      (await node.get(KeyHistoryService).get(built.claim.id, textOf(keyOf('second')))).otherKeys!.map(
+      (await node.get(KeyHistoryService).get(built.claim.id, textOf(keyOf('second')))).otherKeys.map(
         ({ isVoid }) => isVoid,
       );
     await approve();
@@ -258,7 +258,7 @@ describeOnBothEngines('a case about a stolen key', (databases) => {
   ])('asks about the report of a claim that opened nothing, until this guardian %s it', async (_, answer) => {
     await expireUnused();
     expect((await shown()).keyQuestions).toMatchObject([{ kind: 'unused-report', ownerKey, since: STOLEN }]);
-    expect(await waiting()).toEqual(['revoke-override']);
+    expect(await waiting()).toEqual(['question']);
     await answer();
     expect(await waiting()).toEqual([]);
     expect((await shown()).overriddenKeys).toMatchObject([{ standing: { since: STOLEN } }]);
@@ -333,10 +333,10 @@ describeOnBothEngines('a case about a stolen key', (databases) => {
 
     it('asks an heirs’ approver to adopt it, until she has signed', async () => {
       const claim = await claimAsHeir();
-      expect(await waiting()).toContain('override');
+      expect(await waiting()).toContain('question');
       expect((await shown(claim)).keyQuestions).toMatchObject([{ isOpen: true }]);
       await sign({ identity: HEIR, adopts: built.claim.id }, claim);
-      expect(await waiting()).not.toContain('override');
+      expect(await waiting()).not.toContain('question');
       expect((await shown(claim)).keyQuestions).toMatchObject([{ isOpen: false, isDismissed: false }]);
     });
 
@@ -351,7 +351,7 @@ describeOnBothEngines('a case about a stolen key', (databases) => {
     it('asks nobody to adopt a date after which the key did nothing', async () => {
       for (const index of node.quorum) await revokeAs(index, { since: MISUSED + 2 * DAY });
       expect((await shown(await claimAsHeir())).otherOverrides).toMatchObject([{ isAdoptable: true }]);
-      expect(await waiting()).not.toContain('override');
+      expect((await waiting()).filter((kind) => kind === 'question' || kind === 'override')).toEqual([]);
     });
 
     it.each([null, MISUSED])('corrects the heirs’ copy together with it, to the date %s', async (since) => {

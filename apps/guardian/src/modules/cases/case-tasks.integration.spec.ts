@@ -70,7 +70,7 @@ describeOnBothEngines('when cases have tasks for a guardian', (databases) => {
     expect(await seen(built)).toBe('waiting');
     node.clock.time += 1000;
     await node.enrol('later', undefined, { heirs: INHERITANCE_POLICY });
-    expect(await seen(built)).toBe('waiting override rematch');
+    expect(await seen(built)).toBe('waiting question rematch');
     const ids = (await node.cases.get(built.claim.id)).keyQuestions!.map(({ id }) => id);
     await node.get(DismissalService).dismiss(built.claim.id, ids, ids, OPERATOR);
     await match(built, sealed);

@@ -187,7 +187,7 @@ export class CasesService {
       progress: {
         ...progress,
         ...(isDisputed && { isDisputed }),
-        tasks: tasks.map(({ kind, backupIds }) => ({ kind, backupIds })),
+        tasks: tasks.map(({ occasion: _occasion, ...task }) => task),
       },
       ...(isDateEstimated && { isDateEstimated }),
       ...(awaitedGuardians !== null && { awaitedGuardians }),

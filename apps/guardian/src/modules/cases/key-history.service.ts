@@ -51,12 +51,11 @@ export class KeyHistoryService {
     const snapshot = await this.claimStatus.get(this.db, claimId);
     const self = this.federation.findSelf(snapshot.membership.current);
     const death = self === null ? undefined : findApproval(snapshot, self.index)?.statement.body.death;
+    const isApproved = snapshot.state.approvedAt !== null;
     return {
       acts: await this.describeActs(snapshot, ownerKey),
-      ...(snapshot.state.approvedAt !== null && {
-        otherKeys: await this.listOtherKeys(snapshot, ownerKey),
-        hasOtherNames: await this.hasOtherNames(snapshot, ownerKey),
-      }),
+      otherKeys: isApproved ? await this.listOtherKeys(snapshot, ownerKey) : [],
+      hasOtherNames: isApproved && (await this.hasOtherNames(snapshot, ownerKey)),
       earliestSince: death === undefined ? null : Date.parse(death.date) - EARLIEST_ZONE_MS,
       diedOn: death?.date ?? null,
       now: this.clock.now(),

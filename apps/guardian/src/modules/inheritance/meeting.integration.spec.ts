@@ -1,6 +1,6 @@
 // @tier ci
 import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
-import { type BuiltClaim, MET_ALIVE, type SealedBackup, CLAIM_GIVEN_UP } from '@wardkeep/protocol/internal';
+import { type BuiltClaim, FIXED_REASONS, type SealedBackup } from '@wardkeep/protocol/internal';
 import { codeOf, IDENTITY, OPERATOR } from '../../testing/claimants.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 import { describeOnBothEngines } from '../../testing/databases.js';
@@ -57,7 +57,7 @@ describeOnBothEngines('when guardians meet a person who is reported dead', (data
     await node.voteAs(node.quorum[0]!, recovery.claim.id, 'approve');
     await node.sweeper.sweep();
     for (const death of deaths)
-      expect((await caseOf(death)).votes).toMatchObject([{ decision: 'reject', reason: MET_ALIVE }]);
+      expect((await caseOf(death)).votes).toMatchObject([{ decision: 'reject', reason: FIXED_REASONS['met-alive'] }]);
   });
 
   it('rejects an earlier claim that is admitted only afterwards, also after a reshare', async () => {
@@ -81,7 +81,8 @@ describeOnBothEngines('when guardians meet a person who is reported dead', (data
       else if (end === 'expired') node.clock.time += 400 * DAY;
       else {
         const vote = { claimId, configId: node.federation.config.id, decision: 'reject', documents: [] };
-        for (const index of node.quorum) await node.takeAs(index, 'vote', { ...vote, reason: CLAIM_GIVEN_UP });
+        for (const index of node.quorum)
+          await node.takeAs(index, 'vote', { ...vote, reason: FIXED_REASONS['given-up'] });
       }
       await node.sweeper.sweep();
       await recover();

@@ -8,7 +8,7 @@ import {
   isRefuted,
   lastMeetingAt,
   type Membership,
-  MET_ALIVE,
+  FIXED_REASONS,
   parseGuardianIndex,
   type SeenAlive,
   statementIdField,
@@ -79,7 +79,7 @@ export class MeetingService {
       configId: membership.current.id,
       decision: 'reject',
       documents: [],
-      reason: MET_ALIVE,
+      reason: FIXED_REASONS['met-alive'],
     });
     await this.intake.take(tx, { statement, origin: 'self' });
     return true;

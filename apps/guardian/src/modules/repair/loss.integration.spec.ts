@@ -81,10 +81,6 @@ describe('when two of four nodes are destroyed, and restored from files that pre
     expect(await after(1)).toEqual({ condition, told: ['renewed@example.org', 'will@example.org'] });
   });
 
-  it('hides the condition from programs that would reject its id', async () => {
-    expect(JSON.stringify(await first.admin('GET', '/conditions?version=2'))).not.toContain('backups-lost');
-  });
-
   it('keeps the condition and tells nobody again, after a restart and while a guardian is silent', async () => {
     await first.stop();
     await first.start();

@@ -1,6 +1,5 @@
 import { statfs } from 'node:fs/promises';
 import { ADMIN_API, type ConditionView } from '@wardkeep/operator';
-import { pathTo } from '@wardkeep/protocol/internal';
 import type { Setup } from './check-configuration.js';
 import { needsNode, type NodeState } from './check-node.js';
 import { conditionFinding, failed, type Finding, formatTime, ok, skipped } from './finding.js';
@@ -12,15 +11,12 @@ export async function checkConditions(setup: Setup, node: NodeState): Promise<Fi
   if (typeof node === 'string')
     return [...(await checkDisk(setup)), needsNode(node, 'Peers and backups were not checked')];
   const route = ADMIN_API.conditions;
-  const { status, body } = await node.ask({ ...route, path: pathTo(route, { query: { version: 2 } }) });
+  const { status, body } = await node.ask(route);
   const conditions = route.response.safeParse(body).data;
-  if (conditions === undefined) {
-    // A node of another release lacks the route, rejects it while sealed, or has other conditions.
-    const isOtherRelease = node.processId === undefined || status === 200;
-    return isOtherRelease
-      ? [skipped('Not checked, because the node runs another release.', 'Restart the node with this release.')]
-      : [failed(`The node cannot list its conditions (status ${status}).`, "Check the database and the node's log.")];
-  }
+  if (conditions === undefined)
+    return [
+      failed(`The node cannot list its conditions (status ${status}).`, "Check the database and the node's log."),
+    ];
   // The node check reports the seal.
   const findings = [...conditions.raised, ...conditions.pending].filter(({ id }) => id !== 'node-sealed').map(describe);
   if (node.isSealed) {

@@ -38,7 +38,7 @@ export async function readStoredMail(database: Database, keystore: Keystore): Pr
 /**
  * Has the node itself connect, because it has the password, and its own network and trusted certificates.
  *
- * @returns Null if the node cannot make the check: it runs an earlier release, or has lost its database.
+ * @returns Null if the node cannot make the check, because it has lost its database.
  */
 export async function checkMailThrough(node: LiveNode, limitMs: number): Promise<Finding[] | null> {
   const settings = ADMIN_API.mail.response.safeParse((await node.ask(ADMIN_API.mail)).body).data?.settings;

@@ -13,7 +13,7 @@ import { type JsonResponse, requestJson } from './request-json.js';
 
 /** The node that responds on the folder's console socket. */
 export interface LiveNode {
-  /** Undefined for a release that does not send one. */
+  /** From the header that tells this process from a copy of the node. */
   readonly processId: string | undefined;
   readonly isSealed: boolean;
   /** Whether the node can read and write its database; undefined if it has not said. */

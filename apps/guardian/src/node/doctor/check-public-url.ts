@@ -10,7 +10,7 @@ import { DeadlineError } from '../../platform/tasks/deadline.js';
 import type { Setup } from './check-configuration.js';
 import { type LiveNode, needsNode, type NodeState } from './check-node.js';
 import { checkExpiry } from './check-tls.js';
-import { failed, type Finding, NEEDS_CONFIGURATION, ok, skipped, warning } from './finding.js';
+import { failed, type Finding, NEEDS_CONFIGURATION, ok, warning } from './finding.js';
 import { type JsonResponse, requestJson } from './request-json.js';
 
 const ROUTING = "Check the DNS record, and that any proxy forwards every path to the node's public listener.";
@@ -110,10 +110,6 @@ async function identify(url: string, live: JsonResponse, target: Target): Promis
   if (hello === undefined) return failed(`${url} does not respond as a guardian (status ${status}).`, ROUTING);
   if (signingKey === undefined || findSigner(hello.card) !== signingKey)
     return failed(`${url} reaches another node.`, ROUTING);
-  if (node.processId === undefined || (processId === undefined && mayHaveOthers)) {
-    const message = `${url} reaches this guardian${tls}, but an earlier release cannot be told from a copy of it.`;
-    return skipped(message, 'Restart every process of this guardian with this release.');
-  }
   if (processId === undefined) {
     const message = `${url} reaches this guardian, but possibly a copy of it on another machine.`;
     return warning(message, 'Shut down any former machine, and let the proxy pass the X-Wardkeep-Process header.');

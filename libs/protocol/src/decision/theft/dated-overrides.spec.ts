@@ -2,7 +2,8 @@ import { describe, expect, it } from '@jest/globals';
 import { adoptableOverrides, overrideDate } from './override-date.js';
 import { DAY, START, Story, type Claim, type Unsigned } from '../story.fixture.js';
 import { currentSignatures, datedSignatureOf } from './override-signatures.js';
-import { CLAIM_GIVEN_UP, locksKeyOut } from './claim-given-up.js';
+import { FIXED_REASONS } from '../votes/vote-reason.js';
+import { locksKeyOut } from './claim-given-up.js';
 
 const day = (days: number) => START + days * DAY;
 /** A recovery on day 20. */
@@ -67,17 +68,12 @@ describe('a dated override', () => {
       (votes.at(-1) as Unsigned).vote.statement.body.reason = reason;
       return locksKeyOut({ status: 'rejected', votes });
     };
-    expect([undefined, { ...CLAIM_GIVEN_UP, text: 'He lied.' }, CLAIM_GIVEN_UP].map(rejected)).toEqual([
+    expect([undefined, { kind: 'not-convinced', text: 'He lied.' }, FIXED_REASONS['given-up']].map(rejected)).toEqual([
       false,
       false,
       true,
     ]);
     expect(locksKeyOut({ status: 'withdrawn', votes: signed().votes })).toBe(true);
-  });
-
-  it('recognises the text that stored rejections carry', () => {
-    const text = 'The claimant no longer uses this claim. Its override stands.';
-    expect(CLAIM_GIVEN_UP).toEqual({ kind: 'not-convinced', text });
   });
 
   it('survives a reshare for theft, but is not completed across one', () => {

@@ -1,5 +1,5 @@
 import { Button, Text } from '@mantine/core';
-import { type CaseView, knownWaitEnd, progressOfCase } from '@wardkeep/operator';
+import { type CaseView, knownWaitEnd } from '@wardkeep/operator';
 import { ErrorNotice, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { ScreenLink } from '../screen-link.js';
@@ -9,7 +9,7 @@ interface Props {
   readonly caseView: CaseView;
 }
 
-const isPausedAlready = ({ objections = [] }: CaseView): boolean => objections.some(({ kind }) => kind !== 'rejection');
+const isPausedAlready = ({ objections }: CaseView): boolean => objections.some(({ kind }) => kind !== 'rejection');
 
 /** Pauses a claim for someone who calls. It needs no proof, because a false pause costs the claimant only a week. */
 export function PauseFlow({ caseView }: Props): React.JSX.Element {
@@ -32,8 +32,8 @@ export function ObjectionFlow({ caseView }: Props): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
   const signing = useSigning('dismissObjections', caseView, t('objection.dismissed'));
-  const open = (caseView.objections ?? []).filter(({ isDismissed }) => !isDismissed);
-  const { stage } = progressOfCase(caseView);
+  const open = caseView.objections.filter(({ isDismissed }) => !isDismissed);
+  const { stage } = caseView.progress;
   const waitEndsAt = knownWaitEnd(caseView);
   const contacts = [...new Set(caseView.backups.flatMap(({ contact }) => contact ?? []))].filter((each) => each !== '');
   const content = (

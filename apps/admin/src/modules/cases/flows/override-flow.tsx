@@ -28,7 +28,7 @@ function OverrideEffect({
   const { t } = useTranslation();
   const seconds = caseView.heirs === null ? LIMITS.overrideSeconds : LIMITS.overrideForHeirsSeconds;
   const time = useFormat().duration(seconds * 1000);
-  const beyond = [...caseView.backups, ...(caseView.wills ?? [])].filter(({ renamedAt = null }) =>
+  const beyond = [...caseView.backups, ...(caseView.wills ?? [])].filter(({ renamedAt }) =>
     isBeyondOverride({ renamedAt }, since ?? undefined),
   );
   const others = scope.backupIds.slice(1).filter((id) => beyond.every(({ backupId }) => backupId !== id));

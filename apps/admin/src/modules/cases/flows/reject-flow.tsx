@@ -1,6 +1,6 @@
 import { Alert, Radio, Stack, Text, TextInput } from '@mantine/core';
 import { type CaseView, hasUnusedOverride } from '@wardkeep/operator';
-import { CLAIM_GIVEN_UP, REASON_CHARACTERS, VOTE_REASONS, type VoteReason } from '@wardkeep/protocol/internal';
+import { REASON_CHARACTERS, VOTE_REASONS, type VoteReason } from '@wardkeep/protocol/internal';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Signature, Steps, useSigning } from './steps.js';
@@ -18,7 +18,7 @@ export function RejectFlow({ caseView }: { readonly caseView: CaseView }): React
   ];
   const isGivenUp = kind === 'given-up';
   const text = note.trim().normalize('NFC');
-  const reason = isGivenUp ? CLAIM_GIVEN_UP : { kind, text: text === '' ? null : text };
+  const reason = isGivenUp ? { kind } : { kind, text: text === '' ? null : text };
   const content = (
     <>
       <Radio.Group

@@ -69,7 +69,7 @@ function AfterWarnings(props: { readonly claimId: string; readonly children: Rea
 }
 
 /** Offers to approve other recoveries in this meeting. Anyone can open one, so the claimant must read the words of each. */
-export function useSharedMeeting<Met extends TypedMeeting>({ otherSpellings = [] }: CaseView, typed: Met) {
+export function useSharedMeeting<Met extends TypedMeeting>({ otherSpellings }: CaseView, typed: Met) {
   const { t } = useTranslation();
   const { isTicked, tick } = useTicks();
   const now = useNow();

@@ -74,7 +74,7 @@ export function BouncePanel({ caseView, mayDecide }: Props): React.JSX.Element |
   const backups = [...new Map(claimable.map((backup) => [backup.backupId, backup])).values()];
   if (backups.length === 0) return null;
   return (
-    <SectionCard title={t('bounce.title')} text={t(caseView.sendsMail === true ? 'bounce.text' : 'bounce.noMail')}>
+    <SectionCard title={t('bounce.title')} text={t(caseView.sendsMail ? 'bounce.text' : 'bounce.noMail')}>
       <ul className="admin-list">
         {backups.map((backup) => (
           <Warning key={backup.backupId} caseView={caseView} backup={backup} mayDecide={mayDecide} />

@@ -1,5 +1,5 @@
 import { Text } from '@mantine/core';
-import { type CaseStage, type CaseView, progressOfCase } from '@wardkeep/operator';
+import type { CaseStage, CaseView } from '@wardkeep/operator';
 import { SectionCard } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 
@@ -17,7 +17,7 @@ const STEP_OF: Readonly<Partial<Record<CaseStage, (typeof STEPS)[number]>>> = {
 
 export function HeirsSteps({ caseView }: { readonly caseView: CaseView }): React.JSX.Element | null {
   const { t } = useTranslation();
-  const step = STEP_OF[progressOfCase(caseView).stage];
+  const step = STEP_OF[caseView.progress.stage];
   if (step === undefined || caseView.heirs === null) return null;
   const now = STEPS.indexOf(step);
   return (

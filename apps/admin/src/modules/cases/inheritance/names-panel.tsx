@@ -11,13 +11,13 @@ export function NamesPanel(props: { readonly caseView: CaseView }): React.JSX.El
   return (
     <SectionCard title={t('names.title')} text={t('names.text', { needed })}>
       <ul className="admin-list">
-        {heirs.names.map(({ digest, identity, isSearched, confirmedBy = [] }) => (
+        {heirs.names.map(({ digest, identity, isSearched, confirmedBy }) => (
           <li key={digest} className="admin-row">
             <Text fw={650}>
               {identity === null ? t('case.nameUnreadable') : `${identity.givenNames} ${identity.surname}`}
             </Text>
             <Hint>
-              {t(isSearched === true ? 'names.searched' : 'names.unsearched', {
+              {t(isSearched ? 'names.searched' : 'names.unsearched', {
                 confirmed: confirmedBy.length,
                 needed,
               })}

@@ -1,5 +1,5 @@
 import { Alert, Group, List, Stack, Text } from '@mantine/core';
-import { type CaseKey, type CaseView, isOpenQuestion } from '@wardkeep/operator';
+import type { CaseKey, CaseView } from '@wardkeep/operator';
 import { Icon, SectionCard, useFormat, useNow } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
@@ -72,7 +72,7 @@ export function OtherOverrides({ caseView }: Props): React.JSX.Element {
   const { otherOverrides = [], keyQuestions = [] } = caseView;
   const disputes = keyQuestions.filter(({ kind, isDismissed }) => kind === 'dispute' && !isDismissed);
   const unasked = otherOverrides.filter(({ ownerKey }) =>
-    disputes.every((each) => each.ownerKey !== ownerKey || !isOpenQuestion(each)),
+    disputes.every((each) => each.ownerKey !== ownerKey || !each.isOpen),
   );
   // A guardian who has signed for a question needs no second invitation.
   const mayAdopt = (key: string): boolean => disputes.every(({ ownerKey }) => ownerKey !== key);

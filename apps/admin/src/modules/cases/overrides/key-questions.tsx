@@ -1,5 +1,5 @@
 import { Alert, Stack, Text } from '@mantine/core';
-import { type CaseView, effectOfDate, isOpenQuestion, type KeyQuestionView } from '@wardkeep/operator';
+import { type CaseView, effectOfDate, type KeyQuestionView } from '@wardkeep/operator';
 import { EARLIEST_ZONE_MS } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Icon, SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
@@ -55,7 +55,7 @@ export function QuestionFacts(props: Props): React.JSX.Element {
 /** The questions that this guardian has not answered. */
 export function KeyQuestions({ caseView }: { readonly caseView: CaseView }): React.JSX.Element | null {
   const { t } = useTranslation();
-  const asked = (caseView.keyQuestions ?? []).filter(isOpenQuestion);
+  const asked = (caseView.keyQuestions ?? []).filter(({ isOpen }) => isOpen);
   if (asked.length === 0) return null;
   return (
     <Stack>

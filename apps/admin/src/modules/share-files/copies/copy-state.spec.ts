@@ -10,6 +10,7 @@ const working = {
   copies: [copy],
   isCopying: false,
   problem: null,
+  doubts: [],
 };
 
 describe('the state of copies', () => {

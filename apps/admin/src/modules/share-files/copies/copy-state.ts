@@ -21,7 +21,7 @@ export function copyStateOf(status: CopiesResponse): CopyState {
     copies: [newest],
     isCopying,
     problem,
-    doubts = [],
+    doubts,
     building,
   } = status;
   if (sheet === null) return 'off';
@@ -45,5 +45,5 @@ export const isDelivered = (status: CopiesResponse): boolean =>
   ['unplaced', 'nearby', 'working'].includes(copyStateOf(status));
 
 /** Whether the node counts the copies that it lists. */
-export const areCounted = ({ doubts = [], building }: CopiesResponse): boolean =>
+export const areCounted = ({ doubts, building }: CopiesResponse): boolean =>
   doubts.length === 0 && building !== 'unanswered' && building !== 'same';

@@ -17,7 +17,7 @@ const REMEDIES = {
 } as const;
 const PATHS = { sheet: '/rescue-sheet', storage: '/storage' } as const;
 
-function Doubts({ status: { doubts = [], storage } }: { readonly status: CopiesResponse }): React.JSX.Element {
+function Doubts({ status: { doubts, storage } }: { readonly status: CopiesResponse }): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
   const isAdmin = useMe().data?.role === 'admin';
@@ -64,7 +64,7 @@ export function CopyStatus({ status }: { readonly status: CopiesResponse }): Rea
           {t(`copies.states.${state}`)} {newest && t('copies.newest', { time: format.time(newest.at) })}
         </Alert>
       )}
-      <ErrorNotice error={problem && { code: problem.cause ?? problem.code }} />
+      <ErrorNotice error={problem && { code: problem.code }} />
     </>
   );
 }

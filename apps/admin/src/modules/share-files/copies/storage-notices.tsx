@@ -14,7 +14,7 @@ interface Props {
 }
 
 /** A folder can be a second disk in the same machine, or a drive across town. Only the guardian knows. */
-function BuildingQuestion({ status: { building = null, storage }, isAdmin }: Props): React.JSX.Element | null {
+function BuildingQuestion({ status: { building, storage }, isAdmin }: Props): React.JSX.Element | null {
   const { t } = useTranslation();
   const answer = useAction('setCopyBuilding', { refetch: AFFECTED });
   if (building === null || storage?.kind !== 'node-file') return null;
@@ -39,7 +39,7 @@ function BuildingQuestion({ status: { building = null, storage }, isAdmin }: Pro
   );
 }
 
-function VanishedNotice({ status: { vanished = null }, isAdmin }: Props): React.JSX.Element | null {
+function VanishedNotice({ status: { vanished }, isAdmin }: Props): React.JSX.Element | null {
   const { t } = useTranslation();
   const format = useFormat();
   const acknowledge = useAction('acknowledgeVanished', { refetch: AFFECTED });
@@ -65,7 +65,7 @@ function VanishedNotice({ status: { vanished = null }, isAdmin }: Props): React.
   );
 }
 
-function ForeignNotice({ status: { foreignFiles = [] } }: Props): React.JSX.Element | null {
+function ForeignNotice({ status: { foreignFiles } }: Props): React.JSX.Element | null {
   const { t } = useTranslation();
   if (foreignFiles.length === 0) return null;
   return (

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { signedDocuments, type VoteRequest } from '@wardkeep/operator';
-import { ballotsOf, type StatementId } from '@wardkeep/protocol/internal';
+import { FIXED_REASONS, ballotsOf, type StatementId } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import type { OperatorCaller } from '../../../platform/http/index.js';
@@ -72,8 +72,11 @@ export class VoteService {
   private async fieldsOf(claim: ClaimRow, request: VoteRequest): Promise<VoteFields> {
     const { decision, method, documents } = request;
     const common = { decision, documents, ...(method === undefined ? {} : { method }) };
-    if (request.decision === 'reject')
-      return request.reason === undefined ? common : { ...common, reason: request.reason };
+    if (request.decision === 'reject') {
+      const { reason } = request;
+      if (reason === undefined) return common;
+      return { ...common, reason: reason.kind === 'given-up' ? FIXED_REASONS['given-up'] : reason };
+    }
     await this.documents.requireIdentity(claim, request);
     return {
       ...common,

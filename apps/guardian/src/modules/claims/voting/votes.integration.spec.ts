@@ -82,6 +82,13 @@ describeOnBothEngines('when guardians vote', (databases) => {
       expect(answered).toEqual([undefined, reason]);
     });
 
+    it('signs the choice `given-up` in the form that stored votes have', async () => {
+      await node.votes.vote(claimId, { decision: 'reject', reason: { kind: 'given-up' }, documents: [] }, OPERATOR);
+      expect((await query()).votes.map((text) => parseEnvelopeOf(text, 'vote').body.reason)).toEqual([
+        { kind: 'not-convinced', text: 'The claimant no longer uses this claim. Its override stands.' },
+      ]);
+    });
+
     it('throws VOTE_AFTER_REJECT after a rejection, and NOT_ACTING before the node is ready', async () => {
       await node.votes.vote(claimId, REJECT, OPERATOR);
       expect(await codeOf(() => node.votes.vote(claimId, APPROVE, OPERATOR))).toBe('VOTE_AFTER_REJECT');

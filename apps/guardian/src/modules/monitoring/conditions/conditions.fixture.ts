@@ -19,8 +19,7 @@ import { ConditionsService } from './conditions.service.js';
 export const ALERT_KINDS = ['alert-mail', 'alert-ntfy', 'alert-webhook'];
 export const SMTP_PASSWORD = 'password of the mail account';
 
-export const conditionsOf = (node: FederationNode): Promise<ConditionsResponse> =>
-  node.admin('GET', '/conditions?version=6');
+export const conditionsOf = (node: FederationNode): Promise<ConditionsResponse> => node.admin('GET', '/conditions');
 export const raisedOn = async (node: FederationNode): Promise<string[]> =>
   (await conditionsOf(node)).raised.map(({ id }) => id);
 

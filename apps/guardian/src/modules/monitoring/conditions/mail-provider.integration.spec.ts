@@ -34,6 +34,5 @@ it('keeps sending through a provider that can drop warnings, and alerts the oper
     { host: 'smtp-relay.brevo.com' },
     { to: 'ann@example.org', subject: expect.stringContaining('Your mail provider can drop warnings to owners') },
   ]);
-  expect(await node.admin('GET', '/conditions?version=5')).toMatchObject({ raised: [], pending: [] });
   expect(await raisedWith('127.0.0.1')).toEqual([]);
 });

@@ -91,11 +91,9 @@ describe('a federation of three', () => {
     expect(peers.mock.calls.filter(([, seen]) => 'last_seen_at' in seen)).toEqual([]);
   });
 
-  it('lists only the conditions of release 0.6 for a caller that names no version', async () => {
-    const { raised } = await first.admin<ConditionsResponse>('GET', '/conditions');
-    expect(raised.map(({ id }) => id)).toEqual(['quorum-at-risk', 'peer-down']);
-    expect(await raisedOn(first)).toContain('enrolment-stopped');
-    expect((await first.call('console', 'GET', '/admin/v1/conditions?version=x')).status).toBe(400);
+  it.each(['', '?version=6', '?any=x'])('lists every condition, whatever the query: %j', async (query) => {
+    const { raised } = await first.admin<ConditionsResponse>('GET', `/conditions${query}`);
+    expect(raised.map(({ id }) => id)).toEqual(['quorum-at-risk', 'enrolment-stopped', 'peer-down']);
   });
 
   it('counts a peer as unavailable until it has more than the reserved space', async () => {

@@ -13,6 +13,11 @@ it('links to the case of the most pressing task, or to the list if several cases
   expect([findTopic('cases', votes)?.page, findTopic('cases', [])]).toEqual(['/waiting', null]);
 });
 
+it('counts a case with two questions once', () => {
+  const waiting = ['a', 'a', 'b'].map((id) => ({ kind: 'question' as const, claimId: id.repeat(43) }));
+  expect(findTopic('signatures', waiting)?.tasks).toEqual(['question', 'question']);
+});
+
 it.each([...CASE_TASKS, ...NODE_TASKS, 'veto', 'repair', 'copies'] as const)(
   'translates %s, and has names only in mail',
   (headline) => {

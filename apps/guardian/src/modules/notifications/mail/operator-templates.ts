@@ -48,7 +48,7 @@ export const reasonOf = (kinds: readonly CaseTaskKind[]): OperatorMailReason =>
 
 interface Topic {
   readonly headline: CaseTaskKind | Exclude<OperatorMailReason, 'cases' | 'signatures'>;
-  /** One entry for each task that the message lists. */
+  /** One entry for each case that has a task of that kind. */
   readonly tasks: readonly CaseTaskKind[];
   readonly page: string;
 }
@@ -70,7 +70,8 @@ export function findTopic(
   waiting: readonly { readonly kind: CaseTaskKind; readonly claimId: string }[],
 ): Topic | null {
   if (reason !== 'cases' && reason !== 'signatures') return { headline: reason, tasks: [], page: PAGES[reason] };
-  const tasks = waiting.map(({ kind }) => kind);
+  // A case can have several questions.
+  const tasks = [...new Map(waiting.map(({ kind, claimId }) => [`${claimId}/${kind}`, kind])).values()];
   const kinds = CASE_TASKS.filter((kind) => tasks.includes(kind));
   const headline = kinds.find(isAfterVotes) ?? kinds.at(-1);
   const [first, ...others] = waiting.filter(({ kind }) => kind === headline);

@@ -125,7 +125,7 @@ describeOnBothEngines('when guardians of a 2-of-3 federation are restored by dec
       waitingFor: [{ index: 1 }, { index: 2 }],
       needed: 1,
     });
-    const { raised, pending } = await survivor.admin('GET', '/conditions?version=5');
+    const { raised, pending } = await survivor.admin('GET', '/conditions');
     expect([...raised, ...pending].find(({ id }) => id === 'releases-paused')).toMatchObject({ guardians: [1, 2] });
 
     const { restartedAt } = await first.admin<AfterRestoreResponse>('POST', '/afresh');

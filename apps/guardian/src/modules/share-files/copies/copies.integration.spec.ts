@@ -10,6 +10,7 @@ import { findFreePort } from '@wardkeep/testing/free-ports';
 import { restoreNode } from '../../../node/restore-node.js';
 import { AuditRepository } from '../../../platform/audit/audit.repository.js';
 import { NodeConfig } from '../../../platform/config/node-config.js';
+import { Database } from '../../../platform/database/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
 import { SettingsRepository } from '../../../platform/settings/settings.repository.js';
 import { IDENTITY } from '../../../testing/claimants.fixture.js';
@@ -175,6 +176,14 @@ describe('a node with a rescue sheet and storage', () => {
     file.freeBytesFloor = freeBytesFloor;
     expect((await status()).problem?.code).toBe('COPY_NOT_WRITTEN');
     expect((await readdir(ada.folder)).filter((name) => name.startsWith('.copy'))).toEqual([]);
+  });
+
+  it('reports the exact code of a stored problem that has it in `cause`', async () => {
+    const stored = JSON.parse((await ada.get(SettingsRepository).find('copies/state'))!) as object;
+    const problem = { code: 'STORAGE_REFUSED', cause: 'STORAGE_GRANT_EXPIRED', at: 1, failures: 1 };
+    const text = JSON.stringify({ ...stored, problem });
+    await ada.get(Database).write((tx) => SettingsRepository.saveIn(tx, 'copies/state', text));
+    expect((await status()).problem).toEqual({ code: 'STORAGE_GRANT_EXPIRED', at: 1 });
   });
 
   it('stops counting copies that are gone or cut short, and replaces them and the opener', async () => {

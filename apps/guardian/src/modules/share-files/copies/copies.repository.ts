@@ -76,7 +76,9 @@ const CopiesState = z.object({
   /** How many requests for a copy are waiting. One attempt serves all that preceded it. */
   requests: z.int().default(0),
   problem: z
-    .object({ code: z.enum(COPY_PROBLEMS), cause: z.string().optional(), at: z.int(), failures: z.int() })
+    .object({ code: z.enum(COPY_PROBLEMS), cause: z.enum(COPY_PROBLEMS).optional(), at: z.int(), failures: z.int() })
+    // Some stored problems have their exact code in `cause`, beside a vaguer `code`.
+    .transform(({ code, cause, at, failures }) => ({ code: cause ?? code, at, failures }))
     .nullable()
     .default(null),
 });

@@ -77,7 +77,7 @@ export class CopiesService {
         seenAt: Math.max(at, checkedAt ?? at),
       })),
       isCopying: requests > 0 && sheet !== null && destination !== null && (await this.inventory.maySend(sheet)),
-      problem: problem && { code: problem.code, cause: problem.cause, at: problem.at },
+      problem: problem && { code: problem.code, at: problem.at },
       doubts: sheet === null ? [] : doubts,
       building: sheet !== null && destination !== null && (await isLocal(destination)) ? building : null,
       vanished,

@@ -1,5 +1,5 @@
 import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
-import { COPY_CAUSES, COPY_PROBLEMS, type CopyProblem, type TrashView } from '@wardkeep/operator';
+import { COPY_PROBLEMS, type TrashView } from '@wardkeep/operator';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
@@ -24,12 +24,6 @@ const EVERY_MS = { sqlite: 5 * MINUTE_MS, postgresql: MINUTE_MS };
 const LIST_EVERY_MS = 23 * 60 * MINUTE_MS;
 /** 5, 10, 20, and from then on 40 minutes. */
 const retryMs = (failures: number): number => 5 * MINUTE_MS * 2 ** Math.min(failures - 1, 3);
-
-function reasonOf(error: unknown): { code: CopyProblem; cause?: string } {
-  const [cause, code] = Object.entries(COPY_CAUSES).find(([each]) => each === codeOf(error)) ?? [];
-  if (cause !== undefined && code !== undefined) return { code, cause };
-  return { code: COPY_PROBLEMS.find((each) => each === codeOf(error)) ?? 'COPY_NOT_WRITTEN' };
-}
 
 /** Sends copies when they are due, checks them daily, and deletes surplus ones. A sealed node has no such worker. */
 @Injectable()
@@ -163,7 +157,8 @@ export class CopiesWorker implements OnApplicationBootstrap {
     } catch (error) {
       if (error instanceof OvertakenError || signal.aborted) throw error;
       this.log.error({ err: error }, 'cannot send or check copies');
-      problem = { ...reasonOf(error), at: this.clock.now(), failures: (state.problem?.failures ?? 0) + 1 };
+      const code = COPY_PROBLEMS.find((each) => each === codeOf(error)) ?? 'COPY_NOT_WRITTEN';
+      problem = { code, at: this.clock.now(), failures: (state.problem?.failures ?? 0) + 1 };
     }
     await this.files.record(visit, ({ requests }) => ({ problem, requests: Math.max(0, requests - state.requests) }));
   }

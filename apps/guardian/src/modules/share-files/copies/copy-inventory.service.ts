@@ -95,7 +95,7 @@ export class CopyInventoryService {
     if (await this.mustReplace(sheet)) return 'The rescue sheet predates a reshare for theft, and must be replaced.';
     const { storageId, problem } = await this.copies.getState();
     if (storageId === null) return 'This node has a rescue sheet, but no storage.';
-    return problem && `The last attempt failed with ${problem.cause ?? problem.code}.`;
+    return problem && `The last attempt failed with ${problem.code}.`;
   }
 
   /** Whether the guardian has stayed through a reshare for theft with this sheet. No node knows what was stolen. */

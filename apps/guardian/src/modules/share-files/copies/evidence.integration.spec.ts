@@ -69,7 +69,6 @@ describe('a failed drill', () => {
     expect((await status()).copies.some((copy) => copy.name === name)).toBe(reason !== 'unopened');
     await copyNow();
     expect([await promises(), await has('copies-not-counted')]).toEqual([[false, false], true]);
-    expect(JSON.stringify(await ada.admin('GET', '/conditions?version=5'))).not.toContain('copies-not-counted');
     await passDrill();
     expect([await promises(), await has('copies-not-counted')]).toEqual([[true, true], false]);
   });

@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { accessSync, constants } from 'node:fs';
 import { delimiter, isAbsolute, join } from 'node:path';
-import { type CopyCause, type CopyProblem, tieToParent } from '@wardkeep/operator';
+import { type CopyProblem, tieToParent } from '@wardkeep/operator';
 import { codeOf } from '../../../platform/system-fault.js';
 import { copiesProblem } from './copies-problems.js';
 
@@ -31,7 +31,7 @@ const FIXED = { HOME: '/nonexistent', AWS_EC2_METADATA_DISABLED: 'true', GOGC: '
 const MAX_ERROR_CHARACTERS = 16_384;
 
 /** A server can echo credentials, so only the words that these patterns match are passed on. */
-const FAULTS: readonly (readonly [CopyProblem | CopyCause, string, RegExp])[] = [
+const FAULTS: readonly (readonly [CopyProblem, string, RegExp])[] = [
   // rclone says "maybe it has expired" after an outage too, so only the provider's verdict counts.
   [
     'STORAGE_GRANT_EXPIRED',

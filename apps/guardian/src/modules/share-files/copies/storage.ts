@@ -16,7 +16,7 @@ export interface StoredVersions {
   readonly isComplete: boolean;
 }
 
-/** One folder. Every method throws a ProblemError with one of `COPY_PROBLEMS` or `COPY_CAUSES`, or the signal's reason. */
+/** One folder. Every method throws a ProblemError with one of `COPY_PROBLEMS`, or the signal's reason. */
 export interface Storage {
   /** Explains why a file that was uploaded is not listed. */
   readonly hasBucketInEndpoint?: boolean;

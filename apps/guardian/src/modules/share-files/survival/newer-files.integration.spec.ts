@@ -128,7 +128,6 @@ it('names exactly the newer copies as soon as the storage is connected, whatever
   await connect();
   expect(await shown()).toMatchObject({ remote: newer.remote, restoredFileAt: expect.any(Number) });
   expect(await findCause(node, 'newer-share-files')).toMatchObject({ count: 2 });
-  expect(JSON.stringify(await node.admin('GET', '/conditions?version=4'))).not.toContain('newer-share-files');
 });
 
 it("rotates the former machine's earlier scheduled file away, but not its newer ones", async () => {

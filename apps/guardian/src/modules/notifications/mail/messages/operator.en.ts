@@ -40,6 +40,7 @@ export const operatorEn = {
   vote: { subject: 'A case needs your vote', text: 'Vote on a claim' },
   'check-death': { subject: 'A death needs verifying', text: 'Verify a death from more than a copy' },
   'confirm-name': { subject: 'A name needs confirming', text: 'Confirm a further name of a deceased' },
+  question: { subject: 'A case has a question about an owner key', text: 'Answer a question about an owner key' },
   'revoke-override': {
     subject: 'An override may be wrong',
     text: 'Decide whether to revoke an override, or to move its date',

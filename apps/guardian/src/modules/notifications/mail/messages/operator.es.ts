@@ -46,6 +46,10 @@ export const operatorEs: OperatorMessages = {
     text: 'Verificar un fallecimiento con algo más que una copia',
   },
   'confirm-name': { subject: 'Hay que confirmar un nombre', text: 'Confirmar otro nombre de una persona fallecida' },
+  question: {
+    subject: 'Hay una pregunta sobre la clave de un titular',
+    text: 'Responder a una pregunta sobre la clave de un titular',
+  },
   'revoke-override': {
     subject: 'Una anulación puede ser errónea',
     text: 'Decidir si se revoca una anulación o se cambia su fecha',
