@@ -74,7 +74,7 @@ it('leaves a backup to someone, and does not replace them without --accept-loss'
 
 it('lists what a change of name has left to renew', async () => {
   await mustSucceed('name', 'change', '--identity-file', file('married'), ...phone());
-  const { stdout } = await wardkeepText(['renew', '--backup', 'seed 2', ...under('married')]);
+  const { stdout } = await wardkeepText(['renew', '--accept-loss', '--backup', 'seed 2', ...under('married')]);
   expect(stdout).toContain('1 of 2 backups are under the name Anna Berg.');
   expect(await mustSucceed('name', 'end', ...phone())).toMatchObject({ ended: { remaining: [{ label: 'seed' }] } });
   expect(await mustSucceed('name', 'show', ...phone())).toMatchObject({ nameChanges: [] });

@@ -75,6 +75,7 @@ it('keeps the address across a renewal that adds heirs, and a policy with only a
   const { policy } = await mustSucceed(
     'policy',
     'set',
+    '--accept-loss',
     ...file('policy', { owner: { contact: '+41 55' } }),
     ...state(),
   );
