@@ -40,7 +40,7 @@ function responseTo(method: string, path: string, body: string): unknown {
     if (path.endsWith('/invitation/accept')) return { invitation: nodeState.invitation };
     return nodeState.reshares[0]?.[0] ?? reshareWith();
   }
-  if (path.endsWith('/history')) return { configs: nodeState.configs };
+  if (path.endsWith('/history')) return { configs: nodeState.configs, instances: [] };
   if (path.endsWith('/invitation')) return { invitation: nodeState.invitation };
   // The last response repeats.
   return { reshares: nodeState.reshares.length > 1 ? nodeState.reshares.shift() : nodeState.reshares[0] };
