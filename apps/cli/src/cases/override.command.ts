@@ -73,7 +73,7 @@ export function defineOverrideCommand(group: Command, session: Session): void {
       const effects = history === null ? [] : effectLines(history, since ?? deathOf(history));
       if (options.preview) {
         if (history === null) throw new CliError('USAGE', 'there is nothing to preview: approve the claim first');
-        const { acts, hasOtherNames = false } = history;
+        const { acts, hasOtherNames } = history;
         const date = since ?? deathOf(history);
         return {
           json: { claimId, since: date, acts, heirs: heirsAtDate(history, date), hasOtherNames },
@@ -94,7 +94,7 @@ export function defineOverrideCommand(group: Command, session: Session): void {
 function targetOf(view: CaseView, { backup, key, since }: Options): Target {
   const { backups, wills = [], overriddenKeys = [], formerKeys = [], keyQuestions = [] } = view;
   const items = backup === undefined && backups.length > 0 ? backups : [...backups, ...wills];
-  const { backupId, status, toOverride = null } = chooseBackup({ backups: items }, backup);
+  const { backupId, status, toOverride } = chooseBackup({ backups: items }, backup);
   const named = [...formerKeys, ...keyQuestions].filter(({ ownerKey }) => ownerKey === key);
   const begun = [...overriddenKeys, ...named]
     .filter(({ backupIds }) => backupIds.includes(backupId))

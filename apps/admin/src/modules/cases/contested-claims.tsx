@@ -18,7 +18,7 @@ export function ContestedClaims({ claims }: { readonly claims: readonly Conteste
             <Link to={`/cases/${claimId}`}>
               {format.time(openedAt)}, {t(`status.${status}`)}
             </Link>
-            {kind === undefined ? null : `. ${t(`case.kind.${kind}`)}`}
+            {`. ${t(`case.kind.${kind}`)}`}
             {acts.map((act) => (
               <div key={[act.kind, act.guardian].join()}>
                 <Text fw={600} size="sm" mt="xs">

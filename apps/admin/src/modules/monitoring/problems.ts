@@ -48,7 +48,7 @@ export const isRepairAgreed = (repair?: BackupHealthResponse['repair']): boolean
   repair?.stage === 'agreed' || repair?.stage === 'running';
 
 /** Whether this node proposes a repair, or another guardian waits for its consent. */
-const isRepairOpen = ({ stage, agreedBy = [] }: BackupHealthResponse['repair']): boolean =>
+const isRepairOpen = ({ stage, agreedBy }: BackupHealthResponse['repair']): boolean =>
   stage !== 'none' || agreedBy.length > 0;
 
 /**
