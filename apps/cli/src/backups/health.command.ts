@@ -33,7 +33,7 @@ export function addHealthCommands(group: Command, session: Session): void {
   defineCommand(group, session, {
     usage: 'repair',
     summary: 'agree to the refresh that restores missing shares',
-    help: 'The refresh starts once every guardian has agreed. It changes neither guardians nor thresholds. Once all guardians run 0.8 or later, it also switches a suite 1 federation to suite 2, which cannot be undone.',
+    help: 'The refresh starts once every guardian has agreed. It changes neither guardians nor thresholds. It also switches a suite 1 federation to suite 2, which cannot be undone.',
     options: {
       ...DIR_OPTION,
       '--automatic <on|off>':

@@ -47,7 +47,7 @@ export type ReshareStage = (typeof RESHARE_STAGES)[number];
 export const INVITATION_FAILURES = ['absent', 'isGuardian', 'joinsAnother', 'otherCard', 'refuses'] as const;
 export type InvitationFailure = (typeof INVITATION_FAILURES)[number];
 
-/** Why another guardian does not supply backups: no response, an older release, an error response, or invalid data. */
+/** Why another guardian does not supply backups: no response, an error response, or invalid data. */
 const sourceProblem = z.object({
   index: indexField,
   cause: z.enum(['unreachable', 'refused', 'invalid']),

@@ -10,12 +10,12 @@ const copy = z.object({ epoch: z.int().min(1), at: time, from: time.nullable(), 
 
 export const copiesReport = z.object({
   copies: z.array(copy).max(MAX_REPORTED_COPIES),
-  /** Not among `copies`, because releases up to 0.16 would delete their old files on the strength of it. */
+  /** Not among `copies`, because no guardian may delete its old files on the strength of a download. */
   download: copy.extend({ checkedAt: time }).optional(),
   drillDueAt: time.nullable(),
   /** When the rescue sheet or the storage was last set. */
   changedAt: time.nullable(),
-  /** The last change of each of `COPY_CHANGES`, the latest last. Absent up to 0.16. */
+  /** The last change of each of `COPY_CHANGES`, the latest last. A stored report can lack it. */
   changes: z
     .array(z.object({ kind: z.string().max(32), at: time }))
     .max(16)

@@ -13,7 +13,6 @@ import {
 } from '@wardkeep/crypto/internal';
 import * as z from 'zod';
 import type { Membership } from '../membership/membership.js';
-import { suiteOf } from '../membership/suite.js';
 import { base64urlOf, publicKeyText, signatureField, signingKeyField } from '../statements/fields.js';
 import { hasPayload } from './frame.js';
 
@@ -46,15 +45,12 @@ export type ResponseCheck = 'valid' | 'unsigned' | 'other-key' | 'invalid';
  * The keys that may sign for a member, the one to ask for first: its newest, and its key in the agreed config, which it
  * may have entered already.
  *
- * @returns `isRequired` is false in a suite 1 config, whose guardians may run a release that does not sign
  * @throws ProtocolError GUARDIAN_UNKNOWN
  */
-export function responseKeysOf(membership: Membership, index: number) {
-  const { epoch, signingKey } = membership.getMember(index);
+export function responseKeysOf(membership: Membership, index: number): readonly [string, ...string[]] {
+  const { signingKey } = membership.getMember(index);
   const next = membership.agreed?.guardians.filter((guardian) => guardian.index === index) ?? [];
-  const keys: readonly [string, ...string[]] = [signingKey, ...next.map((guardian) => guardian.signingKey)];
-  const isRequired = membership.configsInUse.some((each) => each.epoch === epoch && suiteOf(each) === 'wardkeep-2');
-  return { keys, isRequired };
+  return [signingKey, ...next.map((guardian) => guardian.signingKey)];
 }
 
 /** Adds a {@link signatureRequest} with a fresh nonce to a body. */

@@ -16,7 +16,7 @@ export function findMailAddress(text: string): string | null {
   );
 }
 
-/** The owner's warning address, or else one in the contact text, where earlier releases stored it; null if none. */
+/** The owner's warning address, or else one in the contact text, where some stored plans have it; null if none. */
 export function findOwnerMail({ owner }: Pick<Plan, 'owner'>): string | null {
   return owner.mail ?? findMailAddress(owner.contact);
 }

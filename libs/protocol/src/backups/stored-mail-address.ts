@@ -1,6 +1,6 @@
 /**
- * The form of an email address inside a plan. Earlier releases discard a whole plan whose address is not simple ASCII,
- * so any other address is wrapped in one that is. Those releases then lose only the mail to that address.
+ * The form of an email address inside a plan. A plan is signed, and its schema admits only simple ASCII addresses,
+ * so any other address is wrapped in one that is.
  */
 import { CryptoError, decodeBase64url, encodeBase64url, fromUtf8, utf8 } from '@wardkeep/crypto/internal';
 import * as z from 'zod';

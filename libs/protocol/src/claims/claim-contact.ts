@@ -1,6 +1,6 @@
 /**
  * The email address and language in a claim's contact text. The language is a tag at the end of the text, such as `[es]`,
- * because nodes of earlier releases reject a claim parcel with an unknown field.
+ * because a claim's parcel is signed and has no field for it.
  */
 import { findMailAddress } from '../backups/owner-contact.js';
 

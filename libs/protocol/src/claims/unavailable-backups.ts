@@ -53,7 +53,7 @@ export function unavailableBackups(
   const refused = own.flatMap(({ backupId, unclaimable, isOlder }): UnavailableBackup[] => {
     if (unclaimable === null) return [];
     if (unclaimable !== 'replaced') return [{ backupId, reason: unclaimable }];
-    // Released clients know this reason, and advise the new claim that an older version needs.
+    // An older version opens only to a new claim, just as after an expiry.
     return isOlder ? [{ backupId, reason: 'expired' }] : [];
   });
   const hidden = own.filter((each) => each.isHidden).map(({ backupId }) => ({ backupId, reason: 'damaged' }) as const);

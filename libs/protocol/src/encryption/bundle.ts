@@ -40,7 +40,7 @@ export interface Bundle {
 /** Bound on the JSON around one secret: two 80-character labels, the plan key, the longest phrase and escapes. */
 const BUNDLE_OVERHEAD_BYTES = 1024 + Math.ceil((MEMORABLE_MAXIMUM_BYTES * 4) / 3);
 
-/** Earlier releases reject a new member, so the backup's label is a last entry, which they take for a secret. */
+/** The bundle's format has no member for the backup's label, so the label is a last entry of this kind. */
 const LABEL_ENTRY = { label: 'Backup name', kind: 'wardkeep-label' };
 const MAX_ENTRIES = 64;
 const labelField = lineField(80);

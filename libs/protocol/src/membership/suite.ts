@@ -41,7 +41,7 @@ export const suiteOfManifest = (manifest: string): Suite =>
  */
 export type PostQuantumProtection = 'unavailable' | 'renewable' | 'this-version' | 'from-start';
 
-/** Nothing records the suites of earlier versions, and a released client can enrol with suite 1 in any federation. */
+/** Nothing records the suites of earlier versions, and a suite 2 federation can hold suite 1 versions. */
 export function postQuantumProtectionOf(
   { suite, backupVersion }: { readonly suite: Suite; readonly backupVersion: number },
   federationSuite: Suite,

@@ -5,7 +5,7 @@ export const COPY_CHANGES = ['setup', 'sheet', 'storage', 'login', 'stop'] as co
 export type CopyChange = (typeof COPY_CHANGES)[number];
 
 export interface DatedCopyChange {
-  /** `other` if the guardian's release does not say what changed, or names a kind that this release does not know. */
+  /** `other` if the report does not say what changed, or names a kind that this release does not know. */
   readonly kind: CopyChange | 'other';
   /** In milliseconds since 1970. */
   readonly at: number;

@@ -83,7 +83,7 @@ export class PeerClient {
    */
   async post(index: number, path: string, content: unknown, options: PeerCallOptions = {}): Promise<unknown> {
     const membership = await this.federation.current();
-    const call = { ...options, signers: responseKeysOf(membership, index).keys };
+    const call = { ...options, signers: responseKeysOf(membership, index) };
     try {
       return await this.#postIn(membership, index, path, content, call);
     } catch (error) {

@@ -119,7 +119,7 @@ export class PullService {
    * @returns Whether the peer's keys have changed.
    */
   async #learnKeys(peer: number, first: Page, signal?: AbortSignal): Promise<boolean> {
-    const keys = async () => responseKeysOf(await this.federation.current(), peer).keys.join();
+    const keys = async () => responseKeysOf(await this.federation.current(), peer).join();
     const known = await keys();
     let [page, after] = [first, -1];
     for (let count = 0; count < MAX_PAGES; count += 1) {

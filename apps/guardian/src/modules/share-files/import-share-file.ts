@@ -13,7 +13,7 @@ const NAME = /^[a-z][a-z0-9_]*$/;
 const CATALOGUE = /^(pg|sqlite)_/;
 
 /**
- * Replaces a database with the rows of a share file in one transaction. Rows from an earlier release are migrated.
+ * Replaces a database with the rows of a share file in one transaction. Rows of an earlier schema are migrated.
  *
  * @param location - The database, which need not exist. No node may be using it.
  * @param file - A share file whose rows have not been read yet.

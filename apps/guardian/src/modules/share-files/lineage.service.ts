@@ -69,8 +69,8 @@ export class LineageService {
   /**
    * The files that a former machine may have made after the file that this node was restored from.
    *
-   * @param written - Files that the caller's own records show this machine to have written. Releases up to 0.14 kept
-   *   only those records.
+   * @param written - Files that the caller's own records show this machine to have written. A file that was written
+   *   without a lineage is known only from those records.
    */
   async filterNewer(files: readonly string[], written: readonly string[]): Promise<string[]> {
     if (!(await this.hasFormerMachine())) return [];

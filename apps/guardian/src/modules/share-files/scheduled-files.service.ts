@@ -33,7 +33,7 @@ type Ledger = z.infer<typeof Ledger>;
 export interface OldFile {
   readonly path: string;
   readonly epoch: number;
-  /** False if only its name says that it is this guardian's: an earlier release or a former machine wrote it. */
+  /** False if only its name says that it is this guardian's: this machine has no record of writing it. */
   readonly isRecorded: boolean;
 }
 

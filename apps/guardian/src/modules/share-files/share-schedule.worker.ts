@@ -186,7 +186,7 @@ export class ShareScheduleWorker implements OnApplicationBootstrap {
   }
 
   /**
-   * Replaces the folder's opener and specification, since an earlier release's may not read the new file.
+   * Replaces the folder's opener and specification, since those that lie there may not read the new file.
    *
    * @returns The error message, if any. The share file still counts: retries would rotate the older ones away.
    */

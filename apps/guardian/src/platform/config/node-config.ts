@@ -242,7 +242,7 @@ export function parseSettings(content: unknown): NodeFile {
 export async function loadNodeFile(folder: string): Promise<NodeFile> {
   const [bytes, path] = [await readConfigFile(folder), join(folder, CONFIG_FILE)];
   try {
-    // Earlier releases accepted repeated keys, and an upgrade must not keep a node from starting.
+    // A stored `node.json` can have repeated keys, and an upgrade must not keep a node from starting.
     return parseJsonFile(bytes, NodeFile, path, { allowsRepeatedKeys: true });
   } catch (cause) {
     throw isProtocolError(cause) ? new StartError('CONFIG_INVALID', cause.message, { cause }) : cause;

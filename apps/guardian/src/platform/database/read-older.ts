@@ -1,4 +1,4 @@
-// Lets commands read a database of an earlier release with today's repositories, without migrating it.
+// Lets commands read a database of an earlier schema with today's repositories, without migrating it.
 import type { Reads, SqlValue } from './reader.js';
 import { Database, type DatabaseLocation, type DatabaseProvider } from './database.js';
 import { connectForMigration } from './migration-connection.js';

@@ -171,7 +171,7 @@ export class Keystore {
     return this.#keys.epochs.get(epoch)?.[kind === 'sealing' ? 'kem' : 'reshare-kem'];
   }
 
-  /** @returns Both key pairs, because released programs seal with X25519 in either suite. */
+  /** @returns Both key pairs, because stored parcels are sealed with X25519 in either suite. */
   openingKeys(epoch: number, kind: 'sealing' | 'reshare' = 'sealing'): SealingKeyPair[] {
     return [this.findKemKeyPair(epoch, kind) ?? [], this.sealingKeyPair(epoch, kind)].flat();
   }

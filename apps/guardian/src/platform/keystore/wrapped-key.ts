@@ -114,7 +114,7 @@ export function readSecret(kind: WrappedKey['kind'], text: string): SecretBytes 
 const typedForm = (text: string): string =>
   findPassphraseFault(text) === null ? normalizePassphrase(text).normalize('NFKC') : '';
 
-/** A passphrase as earlier releases read it, with its invisible characters; null if {@link readSecret} gives the same. */
+/** A passphrase with its invisible characters, under which some stored keys are wrapped; null if {@link readSecret} gives the same. */
 export function readFormerPassphrase(text: string): SecretBytes | null {
   const former = text.trim().normalize('NFKC');
   return former === typedForm(text) ? null : SecretBytes.from(utf8(former));

@@ -1,6 +1,6 @@
 /**
  * The name and date of birth that each backup is under. Local storage has them for backups whose device state does not:
- * those of earlier releases, and those for which the owner typed her name onto a sheet (docs/adr/devices.md).
+ * those that were stored without a name, and those for which the owner typed her name onto a sheet (docs/adr/devices.md).
  */
 import type { BackupOverview } from '@wardkeep/client/browser';
 import { type IdentityInput, identityInputOf, plainIdentity, typedIdentity } from '@wardkeep/protocol/internal';
@@ -31,7 +31,7 @@ interface Pending {
 
 const pendingId = ({ backupId, backupVersion }: Pending): string => `${backupId}/${String(backupVersion)}`;
 
-/** For a version that an earlier release began. Without a pending identity it may have another name, so the old one goes. */
+/** For an enrolment that is stored without its name. Without a pending identity it may have another name, so the old one goes. */
 export function settlePendingIdentity(enrolment: Pending, outcome: 'finished' | 'dropped'): void {
   const identity = findEnrolledIdentity(pendingId(enrolment));
   forgetEnrolledIdentity(outcome === 'finished' && identity === null ? enrolment.backupId : pendingId(enrolment));

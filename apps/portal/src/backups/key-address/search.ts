@@ -14,7 +14,7 @@ interface Search {
   readonly probe: (url: string) => Promise<unknown>;
 }
 
-/** Earlier releases ignore the query, and show the backups or their own list of addresses. */
+/** The page that goes on with a search. Its query lists the origins that were tried. */
 export const searchPath = (tried: readonly string[]): string =>
   `/backups?${new URLSearchParams(tried.map((origin) => ['tried', origin])).toString()}`;
 

@@ -52,7 +52,7 @@ function isSuccessorKey(key: string, former: string, changes: readonly KeyChange
 
 /**
  * The keys that one claim installed belong to one device. A recovery installs one key for all of an owner's items, but
- * earlier clients installed one for each item, and guardians accept both.
+ * stored take-overs can have one for each item, and guardians accept both.
  */
 function keysOfDevice(key: string, changes: readonly KeyChange[]): string[] {
   const installer = changes.find(({ to }) => to === key)?.claimId;

@@ -26,7 +26,7 @@ export const IDENTITY_WARNINGS = {
   TWO_SPELLINGS: 'states print some of these letters in either way; both count as this name',
   /** The name was typed in Cyrillic or Arabic letters. */
   SCRIPT_TRANSLITERATED: 'compare with the Latin line of the passport: many states transliterate otherwise',
-  /** The name has letters without a transliteration. Every guardian needs release 0.13 for it. */
+  /** The name has letters without a transliteration. */
   OWN_SCRIPT: 'leave out titles, and always use this script: the same name in other letters finds no backup',
   /** As in `Md.Rafiq`. */
   WORDS_JOINED: 'a full stop without a space joins two words: add a space if they are separate names',

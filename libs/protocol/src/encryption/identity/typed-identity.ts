@@ -39,8 +39,8 @@ export function plainIdentity(identity: IdentityInput): IdentityInput {
 }
 
 /**
- * Converts a stored or received {@link typedIdentity} for `normalizeIdentity`. Not for new input: older clients ignored
- * spaces in a machine-readable line, so they are removed here to keep the lookup id that such a client derived.
+ * Converts a stored or received {@link typedIdentity} for `normalizeIdentity`. Not for new input: a stored identity can
+ * have spaces in its machine-readable line, and its lookup id was derived without them.
  */
 export function identityInputOf(typed: z.infer<typeof typedIdentity>): IdentityInput {
   const { cyrillicLanguage, dateOfBirth } = typed;

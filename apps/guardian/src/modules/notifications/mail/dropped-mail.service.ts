@@ -3,7 +3,7 @@ import { Database } from '../../../platform/database/index.js';
 import { NotificationQueueService } from '../queue/notification-queue.service.js';
 import { NotificationRepository } from '../queue/notification.repository.js';
 
-/** Requeues what an earlier release dropped after an SMTP 5xx or a push service's 406, if it still applies, for those who missed it. */
+/** Requeues messages that are stored as dropped after an SMTP 5xx or a push service's 406, if they still apply, for those who missed them. */
 @Injectable()
 export class DroppedMailService implements OnApplicationBootstrap {
   constructor(

@@ -34,7 +34,7 @@ export interface Notification {
   readonly restartedAt?: number | undefined;
 }
 
-/** Mail and throttled pushes that an earlier release gave up on. A permanent rejection is stored with the SMTP command as its prefix. */
+/** Stored rows of mail and throttled pushes that were given up, although a retry could succeed. A permanent rejection is stored with the SMTP command as its prefix. */
 const isDropped = (eb: ExpressionBuilder<Tables, 'notices'>) =>
   eb.and([
     eb('refusal', 'is not', null),
@@ -174,7 +174,7 @@ export class NotificationRepository {
     return reader.all(query.orderBy('created_at'), RESULT);
   }
 
-  /** Events for which an earlier release dropped a message. */
+  /** Events with a message that is stored as dropped. */
   listDropped(reader: Reads): Promise<RowOf<typeof SUBJECT>[]> {
     return reader.all(selectRows('notices', SUBJECT).distinct().where(isDropped), SUBJECT);
   }

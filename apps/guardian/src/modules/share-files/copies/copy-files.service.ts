@@ -149,7 +149,7 @@ export class CopyFilesService {
         unfinished: unfinished === name ? null : unfinished,
       }));
     }
-    // Earlier releases may have hidden hundreds, so they go in one call.
+    // The storage may hold hundreds of hidden versions, so they go in one call.
     const hidden = doomed.filter((name) => trash.hidden.includes(name));
     if (hidden.length > 0)
       await within(CALL_MS, visit.signal, (signal) => visit.storage.removeVersions(hidden, signal));

@@ -24,7 +24,7 @@ export const operatorCopiesEn = {
     subject: 'Your node has stopped sending copies',
     text: `Someone turned off the copies of this node. Those already sent stay in the storage, but no longer count. ${OWN}`,
   },
-  /** Releases up to 0.16 queued it for every kind of change. */
+  /** For messages in a stored queue that do not say what changed. */
   copies: {
     subject: 'The settings of your copies have changed',
     text: `Someone changed the rescue sheet or the storage of this node, or turned off its copies. Copies hold the keys of this node. ${OWN}`,
