@@ -33,7 +33,12 @@ export function formOf(node: Node, stored: StoredClaim, key: string, since: numb
     .map((act) => {
       const { by, backupId, receivedAt: at } = act;
       const what = 'body' in act ? { conditions: { named: peopleIn(act) } } : { kind: 'deletion', conditions: null };
-      const isVoid = permissions.some((each) => each.backupId === backupId && rules.covers(each, by, at));
+      const isVoid =
+        rules.voidFrom(
+          { reports: [], permissions: permissions.filter((each) => each.backupId === backupId) },
+          by,
+          at,
+        ) !== null;
       return { by, backupId, at, notBefore: at, notAfter: at, isVoid, ...what };
     });
   const history = { acts: all.filter(({ by }) => by === key), otherKeys: all.filter(({ by }) => by !== key) };

@@ -36,9 +36,10 @@ export class Node {
       .map((item) => ({
         ...item.record,
         otherNames: new Set([...item.names].flatMap(([id, name]) => (names.includes(name) ? [] : id))),
-        overrides: this.dated
-          .filter(({ backupId }) => backupId === item.record.backupId)
-          .map((each) => (isElsewhere(each) ? { ...each, isUnderOtherName: true } : each)),
+        overrides: rules.markOtherNames(
+          this.dated.filter(({ backupId }) => backupId === item.record.backupId),
+          isElsewhere,
+        ),
       }));
   }
 

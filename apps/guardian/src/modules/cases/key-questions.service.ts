@@ -18,6 +18,9 @@ export interface AskedQuestion extends KeyQuestion {
 /** Finds a case's questions about owner keys. They are derived, so stored cases get theirs after an upgrade too. */
 @Injectable()
 export class KeyQuestionsService {
+  /** A case's page asks for its tasks and for its details, from one snapshot. */
+  readonly #derived = new WeakMap<ClaimSnapshot, KeyQuestion[]>();
+
   constructor(
     private readonly db: Database,
     private readonly clock: Clock,
@@ -27,7 +30,10 @@ export class KeyQuestionsService {
   ) {}
 
   async list(snapshot: ClaimSnapshot): Promise<AskedQuestion[]> {
-    const questions = await (hasEnded(snapshot, this.clock.now()) ? this.#ofEnded(snapshot) : this.#ofLive(snapshot));
+    const questions =
+      this.#derived.get(snapshot) ??
+      (await (hasEnded(snapshot, this.clock.now()) ? this.#ofEnded(snapshot) : this.#ofLive(snapshot)));
+    this.#derived.set(snapshot, questions);
     return Promise.all(
       questions.map(async (question) => {
         const { kind, ownerKey, occasion } = question;

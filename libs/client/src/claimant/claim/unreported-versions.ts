@@ -1,7 +1,7 @@
 /** Asks guardians whether this device's keys are reported stolen, which the response to a claim does not say. */
 import { parseGuardianIndex } from '@wardkeep/protocol/internal';
-import { collect, type ClientContext, type DeviceState, type JoinedFederation } from '../../core/index.js';
-import { requestHealth } from '../../owner/health/request.js';
+import type { ClientContext, DeviceState, JoinedFederation } from '../../core/index.js';
+import { collectHealth } from '../../owner/health/request.js';
 import { getOwnerKey, type DeviceOwnerKey } from '../../owner/owner-key.js';
 import type { AgreedBackup } from './query-claim.js';
 
@@ -27,15 +27,9 @@ export async function unreportedVersions(
 }
 
 async function isReported(context: ClientContext, federation: JoinedFederation, owner: DeviceOwnerKey) {
-  const { ok } = await collect(
-    context,
-    federation.guardians,
-    async (guardian, options) => {
-      const { response } = await requestHealth(context, federation, owner, guardian, options);
-      return (response.overridden ?? []).length > 0;
-    },
-    { step: 'check-up' },
-  );
-  const reporters = ok.filter(({ value }) => value).map(({ index }) => parseGuardianIndex(index));
+  const { ok } = await collectHealth(context, federation, owner);
+  const reporters = ok
+    .filter(({ value }) => (value.response.overridden ?? []).length > 0)
+    .map(({ index }) => parseGuardianIndex(index));
   return federation.config.size.hasRecoverQuorum(reporters);
 }

@@ -1,7 +1,6 @@
 /** Resolves an enrolment that was interrupted before an epoch transition. */
 import { parseGuardianIndex, type StatementId } from '@wardkeep/protocol/internal';
 import {
-  collect,
   InputError,
   readState,
   quorumError,
@@ -9,7 +8,7 @@ import {
   type StoredEnrolment,
   type JoinedFederation,
 } from '../../core/index.js';
-import { requestHealth } from '../health/request.js';
+import { collectHealth } from '../health/request.js';
 import { getOwnerKey } from '../owner-key.js';
 import type { EnrolmentResult } from './stage-and-commit.js';
 import { saveBackup, versionOf } from './stored-enrolment.js';
@@ -48,17 +47,14 @@ async function askHolders(
 ): Promise<readonly number[]> {
   const owner = getOwnerKey(await readState(context), stored);
   const need = federation.config.size.approvalThreshold;
-  const { ok, outcomes } = await collect(
-    context,
-    federation.guardians,
-    async (guardian, options) => {
-      const { body, isFresh } = await requestHealth(context, federation, owner, guardian, options);
-      return isFresh && body.backups.some((each) => each.manifestId === manifestId && isKept(each));
-    },
-    { step: 'check-up' },
-  );
+  const { ok, outcomes } = await collectHealth(context, federation, owner);
   if (ok.length < need) throw quorumError('check-up', need, outcomes);
-  return ok.filter(({ value }) => value).map(({ index }) => index);
+  return ok
+    .filter(
+      ({ value: { body, isFresh } }) =>
+        isFresh && body.backups.some((each) => each.manifestId === manifestId && isKept(each)),
+    )
+    .map(({ index }) => index);
 }
 
 const isKept = ({ status, held }: { readonly status: string; readonly held: boolean }): boolean =>

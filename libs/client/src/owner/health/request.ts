@@ -9,7 +9,13 @@ import {
   type Body,
 } from '@wardkeep/protocol/internal';
 import { sendDated } from '../../core/ask-time.js';
-import type { ClientContext, GuardianApi, JoinedFederation, RequestOptions } from '../../core/index.js';
+import {
+  collect,
+  type ClientContext,
+  type GuardianApi,
+  type JoinedFederation,
+  type RequestOptions,
+} from '../../core/index.js';
 import type { DeviceOwnerKey } from '../owner-key.js';
 
 /** What a check-up request may carry: signed, a push endpoint or mail code; beside it, further questions. */
@@ -67,6 +73,23 @@ export async function requestHealth(...request: Parameters<typeof sendCheckUp>) 
   const { body } = verifyGuardianStatement(response.health, 'health', membership, expected);
   return { response, body, isFresh: body.nonce === nonce };
 }
+
+/** Asks every guardian about one key, with {@link requestHealth}. */
+export const collectHealth = (
+  context: ClientContext,
+  federation: JoinedFederation,
+  owner: DeviceOwnerKey,
+  patience: Partial<Pick<ClientContext['patience'], 'retries' | 'timeoutMs'>> = {},
+) =>
+  collect(
+    context,
+    federation.guardians,
+    (guardian, options) => requestHealth(context, federation, owner, guardian, options),
+    {
+      step: 'check-up',
+      ...patience,
+    },
+  );
 
 /**
  * As {@link requestHealth}, and asks again about the expected backups that the response omits. From the key alone, a guardian

@@ -42,6 +42,12 @@ export interface Overridden {
 export const isDated = ({ claimId }: KeyOverride): boolean => claimId !== null;
 export const isStanding = ({ endedAt }: KeyOverride): boolean => endedAt === null;
 
+/** Marks the overrides whose claim is known to be under another name. */
+export const markOtherNames = <Each extends KeyOverride>(
+  overrides: readonly Each[],
+  isElsewhere: (override: Each) => boolean,
+): Each[] => overrides.map((each) => (isElsewhere(each) ? { ...each, isUnderOtherName: true } : each));
+
 /** The standing reports and permissions, each once. */
 export const standingOverrides = ({ reports, permissions }: Overridden): KeyOverride[] => [
   ...new Set([...permissions, ...reports.filter(isStanding)]),

@@ -3,7 +3,7 @@ import { takeOversOf } from '../owner/key-chain.js';
 import type { ClaimRecord, CommitAct, ItemRecord, SeenItem } from '../owner/records.js';
 import { isClosedByRejections } from '../status/claim-state.js';
 import type { ClaimKind } from '../votes/claim-rules.js';
-import { covers, isDated, isStanding, type KeyOverride } from './overrides.js';
+import { covers, isDated, isStanding, type KeyOverride, markOtherNames } from './overrides.js';
 
 /** The claim for which items are derived. */
 export interface Viewer {
@@ -60,8 +60,7 @@ function withSuccessors(item: ItemRecord, reports: KeyOverride[]): KeyOverride[]
 function withNamesOfClaims(item: ItemRecord, owned: readonly ItemRecord[]): ItemRecord {
   const isElsewhere = ({ claimId }: KeyOverride): boolean =>
     owned.some((each) => each.takeOvers.some((act) => act.claimId === claimId && !hasName(each, act)));
-  const overrides = item.overrides.map((each) => (isElsewhere(each) ? { ...each, isUnderOtherName: true } : each));
-  return { ...item, overrides };
+  return { ...item, overrides: markOtherNames(item.overrides, isElsewhere) };
 }
 
 /**

@@ -3,6 +3,7 @@ import { equalBytes } from '@wardkeep/crypto/internal';
 import {
   compareTimes,
   datedOverridesOf,
+  markOtherNames,
   isDatedSignature,
   isRevocationOf,
   isRevoked,
@@ -70,8 +71,7 @@ export class OverrideRecordService {
     const facts = await this.facts.of(reader, claimId);
     const found = datedOverridesOf({ ...facts, claimId, kind: claim.kind }, await this.federation.current());
     const own = claim.lookup_tag;
-    const isUnderOtherName = own !== null && tags?.every((tag) => !equalBytes(tag, own)) === true;
-    return isUnderOtherName ? found.map((each) => ({ ...each, isUnderOtherName })) : found;
+    return markOtherNames(found, () => own !== null && tags?.every((tag) => !equalBytes(tag, own)) === true);
   }
 
   /** One entry for each key and item that a guardian has overridden under a claim. */
