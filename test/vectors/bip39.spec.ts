@@ -1,12 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import {
-  decodeHex,
-  encodeHex,
-  ENGLISH_MNEMONICS,
-  entropyFromWords,
-  sixWords,
-  wordsFromEntropy,
-} from '@wardkeep/crypto/internal';
+import { decodeHex, ENGLISH_MNEMONICS, sixWords, wordsFromEntropy } from '@wardkeep/crypto/internal';
 
 describe('BIP-39, its English vectors of 128 bits', () => {
   it.each([
@@ -32,7 +25,6 @@ describe('BIP-39, its English vectors of 128 bits', () => {
     ],
   ])('%s', (entropy, mnemonic) => {
     expect(wordsFromEntropy(decodeHex(entropy)).join(' ')).toBe(mnemonic);
-    expect(encodeHex(entropyFromWords(mnemonic.split(' ')))).toBe(entropy);
     expect(ENGLISH_MNEMONICS.isMnemonic(mnemonic.split(' '))).toBe(true);
     // The first six words carry the first 66 bits.
     expect(sixWords(decodeHex(entropy + entropy))).toEqual(mnemonic.split(' ').slice(0, 6));

@@ -50,8 +50,6 @@ export const cryptoErrorCodes = Object.freeze([
   'SHARDS_INVALID',
   /** A checkpoint has no valid signature by the expected key. */
   'SIGNATURE_INVALID',
-  /** The words are not a valid twelve-word English BIP-39 phrase. */
-  'WORDS_INVALID',
 ] as const);
 
 export type CryptoErrorCode = (typeof cryptoErrorCodes)[number];

@@ -1,29 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
 import { coded } from './testing/coded.js';
-import { entropyFromWords, sixWords, wordsFromEntropy } from './words.js';
-
-const about = [...Array.from({ length: 11 }, () => 'abandon'), 'about'];
+import { sixWords, wordsFromEntropy } from './words.js';
 
 describe('words', () => {
-  it('round-trip any 16 bytes of entropy', () => {
-    fc.assert(
-      fc.property(fc.uint8Array({ minLength: 16, maxLength: 16 }), (entropy) => {
-        expect(entropyFromWords(wordsFromEntropy(entropy))).toEqual(new Uint8Array(entropy));
-      }),
-    );
-  });
-
-  it.each([
-    ['an unknown word', [...about.slice(1), 'guardian1']],
-    ['a bad checksum', [...about.slice(1), 'abandon']],
-    ['eleven words', about.slice(1)],
-    ['two words in one entry', ['abandon abandon', ...about.slice(1)]],
-    ['upper case', about.map((word) => word.toUpperCase())],
-  ])('throw WORDS_INVALID for %s', (_, words) => {
-    expect(() => entropyFromWords(words)).toThrow(coded('WORDS_INVALID'));
-  });
-
   it('throw BYTES_MALFORMED for input of the wrong length', () => {
     expect(() => wordsFromEntropy(new Uint8Array(32))).toThrow(coded('BYTES_MALFORMED'));
     expect(() => sixWords(new Uint8Array(16))).toThrow(coded('BYTES_MALFORMED'));

@@ -2,7 +2,6 @@
 import { utf8 } from '@wardkeep/crypto/internal';
 import {
   encodePaperKit,
-  looksLikeRescueSheet,
   openKit,
   parsePaperKit,
   parseRescueKeys,
@@ -69,7 +68,7 @@ export const target: FuzzTarget = {
   ],
   parsers: {
     rescueSheet: textParser(RESCUE_SHEETS, parseRescueSheet),
-    rescueKeys: textParser(RESCUE_SHEETS, (text) => [looksLikeRescueSheet(text), parseRescueKeys(text)]),
+    rescueKeys: textParser(RESCUE_SHEETS, (text) => parseRescueKeys(text)),
     scannedKit: textParser(second.codes, (code) => openKit(readKitCode(FIRST_READ, code))),
     typedKit: textParser([second.lines.join('\n')], readTyped),
     kitLines: { seeds: [bytesOfSecondSheet()], read: (input) => readTyped(printed(input)) },

@@ -64,7 +64,6 @@ export type AcknowledgeVanishedRequest = z.infer<typeof acknowledgeVanishedReque
 
 /** Where a local folder is. `assumed`: it was in use before nodes asked, and counts until the guardian answers. */
 export const COPY_BUILDINGS = ['other', 'same', 'unanswered', 'assumed'] as const;
-export type CopyBuilding = (typeof COPY_BUILDINGS)[number];
 
 /** The members of GET /admin/v1/copies that say why copies may not count. */
 export const copyEvidence = {

@@ -25,7 +25,6 @@ export const restoreRequest = z.strictObject({
   /** Null for an unencrypted file. */
   passphrase: z.string().max(10_000).nullable(),
 });
-export type RestoreRequest = z.infer<typeof restoreRequest>;
 /** `token` is the bearer token of all further requests of this upload. */
 export const restoreStartedResponse = z.object({ token: z.string() });
 

@@ -13,4 +13,3 @@ export const holdingsResponse = z.object({
   /** Those of them with shares of the current epoch and no known damage. */
   intact: manifestIds,
 });
-export type HoldingsResponse = z.infer<typeof holdingsResponse>;

@@ -133,7 +133,6 @@ export const nameEvidenceResponse = z.object({ named: z.literal(true) });
 
 /** POST /v1/claims/evidence: uploads one evidence file of an open claim. The ciphertext follows in the frame. */
 export const evidenceHead = z.object({ claimId: statementIdField, digest: digestField });
-export type EvidenceRequest = z.infer<typeof evidenceHead> & { readonly payload: Uint8Array };
 export const evidenceResponse = z.object({ stored: z.literal(true) });
 
 /** A backup of the claimed identity, as an approved claimant sees it. */

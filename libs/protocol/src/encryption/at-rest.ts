@@ -56,13 +56,6 @@ export const partsContext = (manifestId: string, path: Path, isBlinded = false):
 export const encodeHeldParts = ({ oprfPart, releasePart, blindingPart, shard }: HeldParts): Uint8Array =>
   concatBytes(oprfPart, releasePart, blindingPart ?? new Uint8Array(), shard.reveal());
 
-/**
- * Decodes shares without a blinding.
- *
- * @throws CryptoError SCALAR_INVALID
- */
-export const decodeHeldParts = (plain: Uint8Array): HeldParts => decodeParts(plain, false);
-
 function decodeParts(plain: Uint8Array, isBlinded: boolean): HeldParts {
   const scalarAt = (at: number) => parseScalar(plain.subarray(at * KEY_BYTES, (at + 1) * KEY_BYTES));
   return {

@@ -41,11 +41,6 @@ export async function openContainer(file: Chunks | Uint8Array): Promise<Containe
   return { kind: isCutOff ? 'truncated' : 'unknown', content };
 }
 
-/** Whether a share file needs a passphrase or a rescue sheet. Only its first bytes are read, and the stream is left open. */
-export async function isEncryptedShareFile(file: Chunks): Promise<boolean> {
-  return (await openContainer(file)).kind === 'encrypted';
-}
-
 /**
  * Encrypts a share file under the typed form of a passphrase.
  *

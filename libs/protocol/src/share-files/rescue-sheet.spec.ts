@@ -13,7 +13,6 @@ import { readShareFileHeader } from './read-share-file.js';
 import {
   createRescueSheet,
   encodeRescueSheet,
-  looksLikeRescueSheet,
   parseRescueKeys,
   parseRescueSheet,
   printedRescueSheet,
@@ -57,7 +56,6 @@ describe('parseRescueSheet', () => {
   ])('reads a sheet %s', (_, text) => {
     const read = parseRescueSheet(text);
     expect([read.identity.equals(sheet.identity), read.fingerprint]).toEqual([true, sheet.fingerprint]);
-    expect(looksLikeRescueSheet(text)).toBe(true);
   });
 
   it('names the code with a wrong character, wherever that is', () => {

@@ -138,11 +138,6 @@ export function printedRescueSheet(sheet: RescueSheet): { key: string[]; fingerp
   };
 }
 
-/** Whether a text holds the beginning of a sheet's key, which tells a sheet from a passphrase or another file. */
-export function looksLikeRescueSheet(text: string): boolean {
-  return text.length <= MAX_TEXT_CHARACTERS && KEY.typedPrefix.test(lettersAndDigits(text));
-}
-
 /**
  * Reads one sheet, scanned or typed. Case, spacing, punctuation, the order of the codes and other text do not matter.
  *

@@ -5,7 +5,7 @@ import { shareFileName, type ShareFileHeader } from './header.js';
 import { openShareFile } from './read-share-file.js';
 import { writeShareFile, type ShareCell, type ShareTable } from './write-share-file.js';
 import fc from 'fast-check';
-import { encryptShareFile, isEncryptedShareFile } from './container.js';
+import { encryptShareFile, openContainer } from './container.js';
 
 const PASSPHRASE = 'correct horse';
 const HEADER: ShareFileHeader = {
@@ -214,7 +214,7 @@ describe('when a share file is armored or was saved by a shell', () => {
     const file = save(await armored());
     const { rows } = await readAll(await plainFile());
     for (const size of [1, 7, 5000]) expect((await readAll(file, PASSPHRASE, size)).rows).toEqual(rows);
-    expect(await isEncryptedShareFile(pieces(file))).toBe(true);
+    expect((await openContainer(pieces(file))).kind).toBe('encrypted');
     expect(await codeFor(file, null)).toBe('PASSPHRASE_MISSING');
   });
 
