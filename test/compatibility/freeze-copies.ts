@@ -14,7 +14,7 @@ import { type FrozenStorage, RESCUED_GUARDIAN } from './release-set.js';
 export interface CopyStage {
   readonly checkout: string;
   readonly webdav: StorageServer<'webdav'>;
-  readonly s3: StorageServer<'s3'>;
+  readonly s3?: StorageServer<'s3'>;
   readonly save: (path: string, content: string | Buffer) => void;
 }
 
@@ -33,18 +33,18 @@ export function addRemote({ webdav }: CopyStage, node: GuardianNode, index: numb
   );
 }
 
-/** Saves a new sheet in the set, and has the node send its first copy and record a drill. */
+/** Saves a new sheet in the set, and has the node send its first copy and record a drill. @returns The sheet's text. */
 export async function startCopies(
   stage: CopyStage,
   node: GuardianNode,
   index: number,
   kind: FrozenStorage['kind'],
-): Promise<void> {
+): Promise<string> {
   const load = (name: string): Promise<unknown> =>
     import(pathToFileURL(join(stage.checkout, 'libs', name, 'dist/internal.js')).href);
   const crypto = (await load('crypto')) as typeof Crypto;
   const protocol = (await load('protocol')) as typeof Protocol;
-  const form = kind === 'node-file' ? undefined : stage[kind].form(String(index));
+  const form = kind === 'node-file' ? undefined : stage[kind]?.form(String(index));
   const { fingerprint, storage } = await copiesOf(node);
   const place = form ?? storage;
   const about = { fingerprint, guardian: node.name, storage: place && describeStorage(place) };
@@ -53,11 +53,14 @@ export async function startCopies(
   await setCopies(node, { recipient, storage: form });
   await waitForCopy(node);
   await node.post('/admin/v1/copies/drill', { recipient });
-  stage.save(`sheets/${String(index)}.txt`, protocol.encodeRescueSheet(sheet));
-  if (index !== RESCUED_GUARDIAN) return;
-  const printed = protocol.printedRescueSheet(sheet);
-  stage.save('rescue/scanned.txt', protocol.encodeRescueSheet(sheet));
-  stage.save('rescue/typed.txt', `${printed.key.join(' ')}\n${printed.fingerprint.join(' ')}\n`);
+  const text = protocol.encodeRescueSheet(sheet);
+  stage.save(`sheets/${String(index)}.txt`, text);
+  if (index === RESCUED_GUARDIAN) {
+    const printed = protocol.printedRescueSheet(sheet);
+    stage.save('rescue/scanned.txt', text);
+    stage.save('rescue/typed.txt', `${printed.key.join(' ')}\n${printed.fingerprint.join(' ')}\n`);
+  }
+  return text;
 }
 
 /** Saves the copies that a node counts. Those on S3 are left out, because the tests start with an empty bucket. */
@@ -69,7 +72,7 @@ export async function saveCopies(
   const { storage, sheet, copies } = await copiesOf(node);
   if (storage === null) throw new Error(`${node.name} has no storage`);
   const { kind } = storage;
-  if (kind === 's3') return { kind, url: s3.form('').endpoint, sheet, copies: [] };
+  if (kind === 's3') return { kind, url: s3!.form('').endpoint, sheet, copies: [] };
   for (const [at, { name }] of copies.entries()) {
     const content = await webdav.download(String(index), name);
     save(`storage/${String(index)}/${name}`, content);

@@ -1,16 +1,18 @@
 // Gives a federation the history that a release's fixtures hold. Only the release's own programs write to it.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Browser } from 'playwright-core';
 import { approveOn } from '../e2e/support/claims/people.js';
 import { collectCards, holdCeremony } from '../e2e/harness/ceremony.js';
 import type { GuardianNode } from '../e2e/harness/guardian-node.js';
 import { acceptAll, agreeAll, reshareViewOn, untilStage } from '../e2e/harness/reshares.js';
 import { waitFor } from '../e2e/harness/wait.js';
+import { interruptDevices } from './freeze-devices.js';
 import { PortalUser } from './freeze-portal.js';
+import { leaveRecords } from './freeze-records.js';
+import { type Stage, stateOf } from './freeze-stage.js';
 import { overrideThief } from './freeze-theft.js';
+import { signUndated } from './freeze-old-forms.js';
 import { interruptWallets, protectWallets, WALLETS } from './freeze-wallets.js';
-import type { Cli } from './programs.js';
 import type { ReleaseSet } from './release-set.js';
 
 const base64 = (secret: string): string => Buffer.from(secret).toString('base64');
@@ -37,26 +39,14 @@ const PORTAL = {
 const KIT_NOTE = 'Ask Karin about the kite.';
 const OPERATOR = { name: 'olga', password: 'five quiet owls on a copper roof' };
 
-/** Input to {@link makeHistory}. */
-export interface Stage {
-  readonly cli: Cli;
-  readonly browser: Browser;
-  /** Started. All but the last found the federation; the last joins in a reshare. */
-  readonly nodes: readonly GuardianNode[];
-  /** Gets a folder for each CLI device. */
-  readonly devices: string;
-  /** Adds a file to the set. */
-  readonly save: (path: string, content: string) => void;
-}
-
 /** @returns The history's entries for `set.json`. */
-export async function makeHistory(stage: Stage): Promise<Omit<ReleaseSet, 'frozenAt' | 'guardians'>> {
+export async function makeHistory(stage: Stage): Promise<Omit<ReleaseSet, 'frozenAt' | 'guardians' | 'versions'>> {
   const { cli, browser, nodes, save } = stage;
   const [first] = nodes as [GuardianNode];
   // A trial federation allows waiting periods of seconds.
   await holdCeremony(nodes.slice(0, -1), { policies: { trial: true, openEnrolment: false } });
   await first.post('/admin/v1/operators', { ...OPERATOR, role: 'admin' });
-  const invitation = { label: 'for the village', uses: 10, expiresInSeconds: 30 * 86_400 };
+  const invitation = { label: 'for the village', uses: 20, expiresInSeconds: 30 * 86_400 };
   const invite = String((await first.post('/admin/v1/invites', invitation)).code);
   save('invite.txt', `${invite}\n`);
 
@@ -79,6 +69,9 @@ export async function makeHistory(stage: Stage): Promise<Omit<ReleaseSet, 'froze
   const guessesLeft = await guessWrong(stage);
   const theft = await overrideThief(stage, invite);
   await interruptWallets(stage, invite);
+  const devices = await interruptDevices(stage, invite);
+  const records = await leaveRecords(stage, invite);
+  const undated = await signUndated(stage, invite);
 
   const claimant = await PortalUser.open(browser, first.url);
   const claimId = await claimant.claim(invite, PORTAL.identity);
@@ -93,11 +86,12 @@ export async function makeHistory(stage: Stage): Promise<Omit<ReleaseSet, 'froze
     will: WILL,
     wallets: WALLETS,
     theft,
+    devices,
+    records,
+    undated,
     portal: { identity, memorable, secrets: { Note: base64(note) }, claimId, kitNote: KIT_NOTE },
   };
 }
-
-const stateOf = ({ devices }: Stage, name: string): string[] => ['--state', join(devices, name)];
 
 async function enrolAndRenew(stage: Stage, invite: string): Promise<void> {
   const { cli } = stage;
@@ -111,8 +105,7 @@ async function enrolAndRenew(stage: Stage, invite: string): Promise<void> {
   ];
   await cli.run('join', invite, ...state);
   await cli.run('enrol', ...who, ...cli.secretOptions({ wallet: base64('replaced by the renewal') }));
-  // Every release has this name of `renew`.
-  await cli.run('rotate', ...who, ...cli.secretOptions(RENEWED.secrets));
+  await cli.run('renew', '--accept-loss', ...who, ...cli.secretOptions(RENEWED.secrets));
 }
 
 async function enrolWill(stage: Stage, invite: string): Promise<void> {
@@ -131,7 +124,8 @@ async function enrolWill(stage: Stage, invite: string): Promise<void> {
     ...cli.secretOptions(WILL.secrets),
   );
   const testator = await PortalUser.open(browser, nodes[0]?.url ?? '');
-  save('letter.html', await testator.saveLetters(readFileSync(join(devices, 'testator/state.json')), String(backupId)));
+  await testator.importState(readFileSync(join(devices, 'testator/state.json')));
+  save('letter.html', await testator.saveLetters(String(backupId)));
   await testator.close();
 }
 

@@ -46,12 +46,21 @@ export class PortalUser {
     return openClaim(this.page, invite, identity);
   }
 
-  /** Imports the `state.json` of a CLI, and saves the letters of one of its backups. */
-  async saveLetters(state: Buffer, backupId: string): Promise<string> {
+  /** Imports the `state.json` of a CLI. */
+  async importState(state: Buffer): Promise<void> {
     await this.page.goto(`${this.url}/#/move`);
     await this.page.getByLabel('Or paste its contents').fill(`wardkeep-state-plain:1:${state.toString('base64url')}`);
     await this.page.getByRole('button', { name: 'Import keys' }).click();
     await this.page.getByText('Keys imported').waitFor();
+  }
+
+  /** Cuts the browser off from the guardians' API, so that the portal finishes nothing that was interrupted. */
+  async goOffline(): Promise<void> {
+    await this.page.route('**/v1/**', (route) => route.abort());
+  }
+
+  /** Saves the letters of a backup. */
+  async saveLetters(backupId: string): Promise<string> {
     await this.page.goto(`${this.url}/#/backups/${backupId}/letters`);
     return this.#savePage();
   }

@@ -1,21 +1,23 @@
 // `npm run release:fixtures`: has the programs of a release write a set of fixtures, and adds it to releases.json.
 import { execFileSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join, resolve } from 'node:path';
+import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { gzipSync } from 'node:zlib';
 import { ROOT } from '#scripts/processes.mjs';
 import { findPostgres } from '#scripts/test/prerequisites.mjs';
 import { launchChromium } from '../browser/harness/chromium.js';
-import { GuardianNode } from '../e2e/harness/guardian-node.js';
+import type { GuardianNode } from '../e2e/harness/guardian-node.js';
 import { startS3, startWebdav } from '../e2e/harness/storage-servers.js';
 import { World } from '../e2e/harness/world.js';
 import { addRemote, type CopyStage, saveCopies, startCopies } from './freeze-copies.js';
 import { makeHistory } from './freeze-history.js';
+import { ChannelServers } from './channel-servers.js';
+import { freezeDisputes } from './freeze-old-forms.js';
+import { freezeReshare } from './freeze-reshare.js';
+import { addNode, CHANNEL_PORTS, saveFile, saveFolder } from './freeze-stage.js';
 import { Cli, guardianOf, postgresProgram } from './programs.js';
 import {
   digestOf,
-  filesIn,
   type FrozenGuardian,
   listReleases,
   RELEASES_FILE,
@@ -24,8 +26,6 @@ import {
 } from './release-set.js';
 import { readFormats } from './stored-formats.js';
 
-/** Above the ports that tests take and below the ephemeral ones, so that redirecting them disturbs no other connection. */
-const FIRST_PORT = 31_101;
 const PASSPHRASE = 'nine herons over the old mill';
 /** The last one joins in a reshare, after which three of the four recover. */
 const GUARDIANS = [
@@ -34,27 +34,14 @@ const GUARDIANS = [
   { engine: 'postgresql', keySource: 'file', storage: 's3', sharePassphrase: null },
   { engine: 'sqlite', keySource: 'unseal-keys', storage: 'node-file', sharePassphrase: null },
 ] as const;
-/** Belong to a running process, not to the data. */
-const TRANSIENT = /^node\.lock$|-shm$/;
-const COMPRESS_ABOVE_BYTES = 4096;
 
-async function startNode(world: World, stage: CopyStage, at: number): Promise<GuardianNode> {
-  const [index, publicPort] = [String(at + 1), FIRST_PORT + at];
-  const node = new GuardianNode({
-    name: `Guardian ${index}`,
-    folder: world.path(`g${index}`),
-    logFile: join(world.logs, `g${index}.log`),
-    url: `http://127.0.0.1:${String(publicPort)}`,
-    publicPort,
-    adminPort: 0,
-    databaseUrl: GUARDIANS[at]?.engine === 'postgresql' ? await world.createDatabase(`g${index}`) : undefined,
-    program: guardianOf(stage.checkout),
-  });
-  world.nodes.push(node);
+async function startNode(world: World, stage: CopyStage, at: number): Promise<void> {
+  const databaseUrl =
+    GUARDIANS[at]?.engine === 'postgresql' ? await world.createDatabase(`g${String(at + 1)}`) : undefined;
+  const node = addNode(world, at + 1, { databaseUrl, program: guardianOf(stage.checkout) });
   await node.init();
   if (GUARDIANS[at]?.storage === 'node-file') addRemote(stage, node, at + 1);
   await node.start();
-  return node;
 }
 
 /** @returns The secrets that unseal the node. */
@@ -67,17 +54,6 @@ async function setKeySource(node: GuardianNode, kind: FrozenGuardian['keySource'
   return secrets.slice(0, 2);
 }
 
-function saveFile(folder: string, path: string, content: string | Buffer): void {
-  const isLarge = content.length > COMPRESS_ABOVE_BYTES && path !== 'set.json';
-  mkdirSync(dirname(join(folder, path)), { recursive: true });
-  writeFileSync(join(folder, isLarge ? `${path}.gz` : path), isLarge ? gzipSync(content, { level: 9 }) : content);
-}
-
-function saveFolder(folder: string, path: string, from: string): void {
-  for (const file of filesIn(from))
-    if (!TRANSIENT.test(basename(file))) saveFile(folder, join(path, file), readFileSync(join(from, file)));
-}
-
 async function saveGuardian(world: World, stage: CopyStage, at: number, out: string): Promise<FrozenGuardian> {
   const [node, plan, index] = [world.nodes[at], GUARDIANS[at], at + 1];
   if (node === undefined || plan === undefined) throw new RangeError(`no guardian ${String(index)}`);
@@ -88,7 +64,7 @@ async function saveGuardian(world: World, stage: CopyStage, at: number, out: str
     `${node.folder}-home`,
     databaseUrl === undefined ? {} : { DATABASE_URL: databaseUrl },
   );
-  const share = cli.newPath();
+  const share = `${node.folder}.wkshare`;
   const encryption =
     plan.sharePassphrase === null ? ['--unencrypted'] : ['--passphrase-file', cli.file(plan.sharePassphrase)];
   await cli.run('guardian', 'backup', '--dir', node.folder, '--out', share, ...encryption);
@@ -104,11 +80,12 @@ async function saveGuardian(world: World, stage: CopyStage, at: number, out: str
   return { index, name: node.name, url: node.url, ...plan, unsealSecrets, storage };
 }
 
-async function writeSet(world: World, checkout: string, out: string): Promise<void> {
+async function freezeHistory(world: World, checkout: string, out: string): Promise<ReleaseSet> {
   const save = (path: string, content: string | Buffer): void => saveFile(out, path, content);
   const devices = world.path('devices');
   const stage = { checkout, save, webdav: await startWebdav(), s3: await startS3() };
   const browser = await launchChromium();
+  const channels = await ChannelServers.start(CHANNEL_PORTS);
   try {
     for (const at of GUARDIANS.keys()) await startNode(world, stage, at);
     const cli = new Cli(checkout, world.path('home'));
@@ -117,12 +94,10 @@ async function writeSet(world: World, checkout: string, out: string): Promise<vo
     const guardians: FrozenGuardian[] = [];
     for (const at of GUARDIANS.keys()) guardians.push(await saveGuardian(world, stage, at, out));
     saveFolder(out, 'cli', devices);
-    save(
-      'set.json',
-      `${JSON.stringify({ frozenAt: Date.now(), guardians, ...history } satisfies ReleaseSet, null, 2)}\n`,
-    );
+    const { versions } = await cli.run('guardian', 'restore', world.path('g3.wkshare'), '--check', '--unencrypted');
+    return { frozenAt: Date.now(), guardians, versions, ...history };
   } finally {
-    await Promise.all([browser.close(), stage.webdav.stop(), stage.s3.stop()]);
+    await Promise.all([browser.close(), channels.close(), stage.webdav.stop(), stage.s3.stop()]);
   }
 }
 
@@ -143,8 +118,15 @@ async function freeze(): Promise<void> {
   process.env.WARDKEEP_POSTGRES_BIN = postgres;
   const world = new World();
   try {
-    await writeSet(world, checkout, world.path('set'));
-    cpSync(world.path('set'), target, { recursive: true });
+    const out = world.path('set');
+    const [history, reshare, disputes] = await Promise.all([
+      freezeHistory(world, checkout, out),
+      freezeReshare(checkout, out),
+      freezeDisputes(checkout, out),
+    ]);
+    const set: ReleaseSet = { ...history, reshare, disputes };
+    saveFile(out, 'set.json', `${JSON.stringify(set, null, 2)}\n`);
+    cpSync(out, target, { recursive: true });
   } finally {
     await world.close();
   }

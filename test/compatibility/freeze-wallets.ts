@@ -56,7 +56,8 @@ export async function protectWallets({ cli, devices }: WalletStage, invite: stri
 /** Leaves an update whose commit reached no guardian, and a restore that the app has not confirmed. */
 export async function interruptWallets({ cli, nodes, devices }: WalletStage, invite: string): Promise<void> {
   const updating = join(devices, 'wallet-updating');
-  const update = await cli.callLibrary(updating, 'protectWallet', WALLETS.updating, '/v1/enrolments/commit');
+  const fault = { path: '/v1/enrolments/commit', lost: 'request' } as const;
+  const update = await cli.callLibrary(updating, 'protectWallet', WALLETS.updating, fault);
   strictEqual(update.code, 'TOO_FEW_GUARDIANS', JSON.stringify(update));
 
   const { identity, memorable, wallet } = WALLETS.restoring;

@@ -10,9 +10,16 @@ import { approveOn, findCase } from '../e2e/support/claims/people.js';
 import { GuardianNode } from '../e2e/harness/guardian-node.js';
 import { waitFor } from '../e2e/harness/wait.js';
 import { World } from '../e2e/harness/world.js';
-import { Cli, postgresProgram, type Secrets } from './programs.js';
+import { Cli, postgresProgram, type Secrets, workingIn } from './programs.js';
 import { redirectStorage } from './redirect-storage.js';
-import { type FrozenGuardian, type FrozenOwner, type Release, type ReleaseSet, unpackSet } from './release-set.js';
+import {
+  type FrozenGuardian,
+  type FrozenOwner,
+  type FrozenSide,
+  type Release,
+  type ReleaseSet,
+  unpackSet,
+} from './release-set.js';
 
 const PRELOADS = ['faults/die-with-parent.mjs', 'faults/clock-shift.mjs', 'compatibility/redirect-ports.mjs'];
 /** The modules that the suites preload to make Argon2id cheap, in Node.js and in the portal. */
@@ -20,23 +27,32 @@ const LIGHT_ARGON2 = /argon2-light|light-portal/;
 /** Time between the freeze and the start of a test, as the programs see it. */
 const DOWNTIME_MS = 3_600_000;
 
+interface UnpackOptions {
+  /** Runs this federation of the set instead of the main one. */
+  readonly side?: FrozenSide;
+  readonly downtimeMs?: number;
+}
+
 /** The programs see the day of the freeze, use the real Argon2id, and reach each other at free ports. */
 export class FrozenFederation {
   readonly set: ReleaseSet;
   readonly cli: Cli;
   /** Added to the machine's clock. */
   readonly shiftMs: number;
-  /** The port at which each port of the signed config is served. */
+  /** The port at which each port of the signed config and of the channels is served. */
   readonly ports: Record<string, number> = {};
+  readonly #side: FrozenSide;
   readonly #environment: Record<string, string>;
   readonly #nodes = new Map<number, GuardianNode>();
 
   private constructor(
     readonly world: World,
     release: Release,
+    { side, downtimeMs = DOWNTIME_MS }: UnpackOptions,
   ) {
     this.set = unpackSet(release, this.path());
-    this.shiftMs = this.set.frozenAt + DOWNTIME_MS - Date.now();
+    this.#side = side ?? { ...this.set, folder: '' };
+    this.shiftMs = this.#side.frozenAt + downtimeMs - Date.now();
     this.setDay(0);
     this.serveStorage(new Map());
     const inherited = (process.env.NODE_OPTIONS ?? '').split(' ').filter((option) => !LIGHT_ARGON2.test(option));
@@ -50,11 +66,17 @@ export class FrozenFederation {
   }
 
   /** Unpacks a set; no node is started. */
-  static async unpack(release: Release): Promise<FrozenFederation> {
-    const federation = new FrozenFederation(new World(), release);
-    for (const { url } of federation.set.guardians) federation.ports[new URL(url).port] = await findFreePort();
+  static async unpack(release: Release, options: UnpackOptions = {}): Promise<FrozenFederation> {
+    const federation = new FrozenFederation(new World(), release, options);
+    const { guardians } = federation.#side;
+    const channels = federation.set.records?.channels;
+    const stored = [
+      ...guardians.map(({ url }) => new URL(url).port),
+      ...(channels ? [channels.smtpPort, channels.httpPort] : []),
+    ];
+    for (const port of stored) federation.ports[port] = await findFreePort();
     federation.#environment.WARDKEEP_TEST_PORTS = JSON.stringify(federation.ports);
-    for (const guardian of federation.set.guardians) federation.#addNode(guardian);
+    for (const guardian of guardians) federation.#addNode(guardian);
     return federation;
   }
 
@@ -88,7 +110,7 @@ export class FrozenFederation {
 
   /** Indexes of the guardians that were frozen on an engine. */
   indexesOn(engine: FrozenGuardian['engine']): number[] {
-    return this.set.guardians.filter((guardian) => guardian.engine === engine).map(({ index }) => index);
+    return this.#side.guardians.filter((guardian) => guardian.engine === engine).map(({ index }) => index);
   }
 
   /** Loads a guardian's dump into a new PostgreSQL database, which its node then uses. */
@@ -102,14 +124,28 @@ export class FrozenFederation {
 
   /** Starts and unseals nodes, and waits until they are ready. */
   async start(indexes: readonly number[]): Promise<void> {
-    const guardians = this.set.guardians.filter(({ index }) => indexes.includes(index));
+    await this.unseal(indexes);
+    await Promise.all(indexes.map((index) => this.at(index).untilReady(60_000)));
+  }
+
+  /** Starts and unseals nodes. */
+  async unseal(indexes: readonly number[]): Promise<void> {
+    const guardians = this.#side.guardians.filter(({ index }) => indexes.includes(index));
     await Promise.all(
-      guardians.map(async ({ index, unsealSecrets }) => {
+      guardians.map(async ({ index, unsealSecrets, passphraseFile }) => {
         await this.at(index).start();
         for (const secret of unsealSecrets) await this.at(index).post('/admin/v1/unseal', { secret });
+        if (passphraseFile === undefined) return;
+        await this.cli.run(
+          'guardian',
+          'unseal',
+          '--dir',
+          this.at(index).folder,
+          '--secrets-file',
+          this.path(passphraseFile),
+        );
       }),
     );
-    await Promise.all(indexes.map((index) => this.at(index).untilReady(60_000)));
   }
 
   /** The options that name a guardian's share file's passphrase. */
@@ -166,7 +202,8 @@ export class FrozenFederation {
     const node = new GuardianNode({
       name,
       url,
-      folder: this.path('nodes', String(index)),
+      folder: this.path(this.#side.folder, 'nodes', String(index)),
+      preloads: [workingIn(this.path(this.#side.folder))],
       logFile: join(this.world.logs, `g${String(index)}.log`),
       publicPort: this.ports[new URL(url).port] ?? 0,
       adminPort: 0,

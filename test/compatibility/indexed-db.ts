@@ -59,6 +59,27 @@ export function dumpIndexedDb(page: Page, keyBytes: readonly number[]): Promise<
   }, keyBytes);
 }
 
+/** @returns The device state that the portal has stored, in the form of the CLI's `state.json`. */
+export function readDeviceState(page: Page): Promise<string> {
+  return page.evaluate(async () => {
+    const resultOf = async <T>(request: IDBRequest<T>): Promise<T> => {
+      await new Promise((resolve, reject) => Object.assign(request, { onsuccess: resolve, onerror: reject }));
+      return request.result;
+    };
+    const records = (await resultOf(indexedDB.open('wardkeep'))).transaction('device').objectStore('device');
+    const [key, { nonce, ciphertext }] = await Promise.all([
+      resultOf(records.get('key')),
+      resultOf(records.get('state')),
+    ]);
+    const algorithm = {
+      name: 'AES-GCM',
+      iv: nonce,
+      additionalData: new TextEncoder().encode('wardkeep/1/browser-state'),
+    };
+    return new TextDecoder().decode(await crypto.subtle.decrypt(algorithm, key, ciphertext));
+  });
+}
+
 /** @param page - A page on the portal's origin that does not run the portal. */
 export async function loadIndexedDb(page: Page, databases: readonly DumpedDatabase[]): Promise<void> {
   await page.evaluate(async (json) => {

@@ -6,6 +6,7 @@ import { dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { pathToFileURL } from 'node:url';
 import { ROOT } from '#scripts/processes.mjs';
+import type { GuardianNode } from '../e2e/harness/guardian-node.js';
 import type { Answer } from '../e2e/harness/node-console.js';
 import { recordingTerminal } from '../e2e/support/wardkeep.js';
 
@@ -19,12 +20,29 @@ export const guardianOf = (checkout: string): string =>
 export const postgresProgram = (name: string): string =>
   join(dirname(realpathSync(join(process.env.WARDKEEP_POSTGRES_BIN ?? '', 'initdb'))), name);
 
+/** @returns An option that gives a node a working folder, so that a stored path below {@link WORKING_FOLDER} can move with a set. */
+export const workingIn = (folder: string): string =>
+  `--import=data:text/javascript,${encodeURIComponent(`process.chdir(${JSON.stringify(folder)})`)}`;
+
+/** Linux resolves this absolute path to the working folder of the process. */
+export const WORKING_FOLDER = '/proc/self/cwd';
+
+/** @returns The address of the admin app of a node whose port the system chose. Browsers offer no passkeys on an IP address. */
+export const adminUrlOf = (node: GuardianNode): string =>
+  `http://localhost:${[...node.readLog().matchAll(/"admin":(\d+)/g)].at(-1)?.[1] ?? ''}`;
+
 /** Secrets by label, in base64. */
 export type Secrets = Readonly<Record<string, string>>;
 
 /** Reads the files that `claim recover` or `emergency recover` reports. */
 export const readSecrets = (written: readonly { label: string; file: string }[]): Secrets =>
   Object.fromEntries(written.map(({ label, file }) => [label, readFileSync(file, 'base64')]));
+
+/** What the network loses of every call to a path. */
+interface NetworkFault {
+  readonly path: string;
+  readonly lost: 'request' | 'response';
+}
 
 /** The `wardkeep` command of a checkout, run as a child process. */
 export class Cli {
@@ -83,11 +101,10 @@ export class Cli {
   /**
    * Calls a function of the checkout's client library in a child process, for the calls that have no command.
    *
-   * @param unreachablePath - Requests to this path reach no guardian.
    * @returns The result, or the error's `code` and `message`.
    */
-  async callLibrary(state: string, call: string, input: unknown, unreachablePath?: string): Promise<Answer> {
-    const request = JSON.stringify({ checkout: this.checkout, state, call, input, unreachablePath });
+  async callLibrary(state: string, call: string, input: unknown, fault?: NetworkFault): Promise<Answer> {
+    const request = JSON.stringify({ checkout: this.checkout, state, call, input, fault });
     return (await this.#spawn(call, [join(ROOT, 'test/compatibility/wallet-app.mjs'), request])).json;
   }
 

@@ -6,6 +6,7 @@ import { gunzipSync } from 'node:zlib';
 import type { CopiesResponse } from '@wardkeep/operator';
 import type { FedimintWallet } from '@wardkeep/protocol/internal';
 import { ROOT } from '#scripts/processes.mjs';
+import type { Credential } from './passkeys.js';
 import type { Secrets } from './programs.js';
 
 /** Has one folder for each release. */
@@ -51,7 +52,9 @@ export interface FrozenGuardian {
   readonly unsealSecrets: readonly string[];
   /** The passphrase of `shares/INDEX.wkshare`; null when it is not encrypted. */
   readonly sharePassphrase: string | null;
-  /** Absent before 112174ee. */
+  /** A file of the set that unseals the node in place of `unsealSecrets`, because its passphrase cannot be typed. */
+  readonly passphraseFile?: string;
+  /** Absent if the node sends no copies. */
   readonly storage?: FrozenStorage;
 }
 
@@ -93,6 +96,79 @@ export interface FrozenTheft extends FrozenOwner {
   readonly evidence: string;
 }
 
+/**
+ * The devices in `cli/NAME`, each of which the portal has also imported and stored as `browser/NAME.json`.
+ *
+ * - `recovered` has guessed wrong, recovered, renewed and saved the secrets, so its claim's keys are erased.
+ * - `taken-over` has not renewed, so only the bundle's plan key opens its plan.
+ * - `taking-over` has lost the guardians' responses to its take-over.
+ * - `dropped-renewal` has dropped a renewal with policy 3, and has yet to sign policy 2 again.
+ */
+export type DeviceName = 'recovered' | 'taken-over' | 'taking-over' | 'dropped-renewal';
+
+/** A device with one backup, whose plan has this `contact`. */
+export interface FrozenDevice {
+  readonly contact: string;
+}
+
+/** Guardian 1's ways to reach people, all at the ports `smtpPort` and `httpPort` of the loopback address. */
+export interface FrozenChannels {
+  readonly smtpPort: number;
+  readonly httpPort: number;
+  readonly mail: { readonly user: string; readonly password: string; readonly from: string };
+  readonly ntfy: { readonly topic: string; readonly token: string; readonly language: string };
+  readonly webhookSecret: string;
+  /** The node's VAPID key, to which the subscription is bound. */
+  readonly pushKey: string;
+  /** An owner who gave this address, and subscribed to push. */
+  readonly owner: FrozenOwner & { readonly mail: string };
+}
+
+/** Settings and records, with the dates and views that the release showed. */
+export interface FrozenRecords {
+  /** An operator of guardian 1, and the credential of her authenticator as Chromium exports it. */
+  readonly passkey: { readonly operator: string; readonly credential: Credential };
+  readonly channels: FrozenChannels;
+  /** Enrolled in `cli/deleter`, and deleted on a copy of that device. */
+  readonly deletion: FrozenOwner & { readonly backupId: string; readonly effectiveAt: number };
+  /** The heir in `cli/heir` is approved and matched, and waits. All guardians hold the claim's document. */
+  readonly inheritance: {
+    readonly claimId: string;
+    readonly secrets: Secrets;
+    readonly evidence: string;
+    readonly waitEndsAt: number;
+    readonly notice: Readonly<Record<string, unknown>>;
+  };
+}
+
+/** Another federation of a set, whose nodes are in `FOLDER/nodes/INDEX`. */
+export interface FrozenSide {
+  readonly folder: string;
+  readonly frozenAt: number;
+  readonly guardians: readonly FrozenGuardian[];
+}
+
+/**
+ * Three guardians who have dealt and frozen for a reshare. The first has failed to send a copy, the second writes
+ * scheduled files, and the third was restored from a copy.
+ */
+export interface FrozenReshare extends FrozenSide {
+  readonly reshareId: string;
+  readonly invite: string;
+  readonly owner: FrozenOwner;
+  readonly copyFailure: { readonly cause: string; readonly at: number };
+  readonly schedulePassphrase: string;
+  /** A copy that the third guardian's former machine sent after the restored one. */
+  readonly newerCopy: string;
+}
+
+/** Three guardians with heirs' claims that were certified under rules which let thieves through. Devices are in `FOLDER/cli`. */
+export interface FrozenDisputes extends FrozenSide {
+  /** The ids of the claims. All but `report` have a device of that name. */
+  readonly claims: Readonly<Record<'report' | 'thief' | 'late' | 'borrowed' | 'own', string>>;
+  readonly secrets: Secrets;
+}
+
 /** Content of `set.json`. Later sets may add optional members. */
 export interface ReleaseSet {
   /** When the nodes were stopped, in milliseconds since 1970. */
@@ -109,8 +185,15 @@ export interface ReleaseSet {
   readonly portal: FrozenOwner & { readonly claimId: string; readonly kitNote: string };
   /** Present if the release has the format `fedimintWallet`. */
   readonly wallets?: FrozenWallets;
-  /** Absent before 112174ee. */
+  /** The number of versions in the share file of the guardian on PostgreSQL. */
+  readonly versions?: number;
   readonly theft?: FrozenTheft;
+  readonly devices?: Readonly<Record<DeviceName, FrozenDevice>>;
+  readonly records?: FrozenRecords;
+  /** `cli/undated-stolen` has vetoed the claim of `cli/undated-robbed`. Two guardians have overridden its key without a date. */
+  readonly undated?: FrozenOwner & { readonly claimId: string; readonly stolenAt: number; readonly signedBy: number[] };
+  readonly reshare?: FrozenReshare;
+  readonly disputes?: FrozenDisputes;
 }
 
 /** @returns The releases that have a set, oldest first. */
@@ -124,9 +207,14 @@ export const readSet = ({ name }: Release): ReleaseSet =>
 export const hasStorage = (release: Release): boolean =>
   readSet(release).guardians.some(({ storage }) => storage !== undefined);
 
-/** CI opens the oldest set, which passes through every migration, and the newest, so that its time does not grow with each release. */
+/** The only set with version 2 of the device state in all its forms, an undated override, and misread passphrases. */
+const ALWAYS_IN_CI = '8bf66c8f';
+
+/** CI also opens the oldest set, which passes through every migration, and the newest. Its time does not grow with each release. */
 export const releasesOfTier = (tier: 'ci' | 'full'): Release[] =>
-  listReleases().filter((_, at, all) => (at === 0 || at === all.length - 1) === (tier === 'ci'));
+  listReleases().filter(
+    ({ name }, at, all) => (at === 0 || at === all.length - 1 || name === ALWAYS_IN_CI) === (tier === 'ci'),
+  );
 
 /** @returns Paths of all files below a folder, relative to it and sorted. */
 export const filesIn = (folder: string): string[] =>

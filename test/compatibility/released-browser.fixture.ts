@@ -1,4 +1,4 @@
-import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';
@@ -6,8 +6,11 @@ import { ROOT } from '#scripts/processes.mjs';
 import { launchChromium } from '../browser/harness/chromium.js';
 import { approveOn } from '../e2e/support/claims/people.js';
 import { FrozenFederation } from './frozen-federation.js';
-import { loadIndexedDb } from './indexed-db.js';
-import type { Release } from './release-set.js';
+import { loadIndexedDb, readDeviceState } from './indexed-db.js';
+import { logInWithPasskey } from './passkeys.js';
+import { adminUrlOf } from './programs.js';
+import { readSet, type Release } from './release-set.js';
+import { DEVICE_NAMES, expectWorkingDevice } from './released-devices.js';
 
 export const describeReleasedBrowserState = (releases: readonly Release[]): void =>
   describe.each(releases)('the browser state of release $name', defineTests);
@@ -75,4 +78,24 @@ function defineTests(release: Release): void {
     await page.getByRole('button', { name: 'Show', exact: true }).click();
     expect([btoa(await page.locator('pre').innerText())]).toEqual(Object.values(secrets));
   });
+
+  const { devices, records } = readSet(release);
+
+  if (devices !== undefined)
+    it.each(DEVICE_NAMES)('shows the backup of the device %s, and leaves a state that works', async (name) => {
+      const page = await openWith(`${name}.json`, '/backups');
+      await expect(page.getByText(/3 of 4 guardians/).first()).toBeVisible();
+      await expect(page.getByRole('alert', { name: 'Someone is claiming to be you' })).toBeHidden();
+      const state = frozen.cli.newPath();
+      mkdirSync(state, { mode: 0o700 });
+      writeFileSync(join(state, 'state.json'), await readDeviceState(page), { mode: 0o600 });
+      await page.close();
+      await expectWorkingDevice(frozen, name, state);
+    });
+
+  if (records !== undefined)
+    it('lets an operator log in with her passkey', async () => {
+      const { operator, credential } = records.passkey;
+      expect(await logInWithPasskey(browser, adminUrlOf(frozen.at(1)), credential)).toMatchObject({ name: operator });
+    });
 }

@@ -10,7 +10,7 @@ import {
 } from '@wardkeep/protocol/internal';
 import { caseOn } from '../e2e/support/claims/people.js';
 import { FrozenFederation } from './frozen-federation.js';
-import { readSecrets } from './programs.js';
+import { adminUrlOf, readSecrets } from './programs.js';
 import { readSet, type Release, RESCUED_GUARDIAN } from './release-set.js';
 
 /** The lines to type of each sheet of a split kit. */
@@ -45,13 +45,12 @@ function defineTests(release: Release): void {
   });
 
   it('lets an operator log in', async () => {
-    const [, port] = /"admin":(\d+)/.exec(frozen.at(1).readLog()) ?? [];
     const request = {
       method: 'POST',
       headers: { 'content-type': 'application/json' },
       body: JSON.stringify(frozen.set.operator),
     };
-    const response = await fetch(`http://127.0.0.1:${port}/admin/v1/login`, request);
+    const response = await fetch(`${adminUrlOf(frozen.at(1))}/admin/v1/login`, request);
     expect(await response.json()).toMatchObject({ token: expect.any(String) });
   });
 
@@ -62,7 +61,7 @@ function defineTests(release: Release): void {
     const options = ['--dir', folder, '--url', url, '--admin-port', '0', ...frozen.passphraseOptions(index)];
     const report = await frozen.cli.run('guardian', 'restore', frozen.shareFile(index), ...options);
     // The wallets add four committed versions and a staged one, and the theft one more.
-    const versions = 4 + (frozen.set.wallets ? 5 : 0) + (frozen.set.theft ? 1 : 0);
+    const versions = frozen.set.versions ?? 4 + (frozen.set.wallets ? 5 : 0) + (frozen.set.theft ? 1 : 0);
     expect(report).toMatchObject({ versions, damaged: 0 });
     await frozen.start([index]);
     expect(await frozen.at(index).get('/admin/v1/federation')).toMatchObject({ acting: true });

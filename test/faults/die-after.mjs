@@ -9,7 +9,8 @@ import { createRequire } from 'node:module';
 const file = process.env.WARDKEEP_TEST_DIE_FILE || undefined;
 
 if (file !== undefined) {
-  const { prototype } = createRequire(import.meta.url)('libsql');
+  // The node of another checkout loads that checkout's SQLite.
+  const { prototype } = createRequire(process.env.WARDKEEP_TEST_PROGRAM ?? import.meta.url)('libsql');
   const { exec, prepare } = prototype;
   let bound = new Set();
 
