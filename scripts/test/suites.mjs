@@ -83,7 +83,7 @@ export const SUITES = Object.freeze({
     needs: postgres,
   },
   ...Object.fromEntries(RUNTIMES),
-  upgrade: { project: 'e2e', workers: 2, files: matching(/^test\/compatibility\/upgrade[.-]/) },
+  upgrade: { project: 'e2e', workers: 2, files: matching(/^test\/compatibility\/upgrade\./) },
   models: { project: 'e2e', workers: 2, files: matching(/^test\/models\//) },
   kills: {
     project: 'e2e',

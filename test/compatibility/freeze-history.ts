@@ -11,7 +11,6 @@ import { PortalUser } from './freeze-portal.js';
 import { leaveRecords } from './freeze-records.js';
 import { type Stage, stateOf } from './freeze-stage.js';
 import { overrideThief } from './freeze-theft.js';
-import { signUndated } from './freeze-old-forms.js';
 import { interruptWallets, protectWallets, WALLETS } from './freeze-wallets.js';
 import type { ReleaseSet } from './release-set.js';
 
@@ -71,7 +70,6 @@ export async function makeHistory(stage: Stage): Promise<Omit<ReleaseSet, 'froze
   await interruptWallets(stage, invite);
   const devices = await interruptDevices(stage, invite);
   const records = await leaveRecords(stage, invite);
-  const undated = await signUndated(stage, invite);
 
   const claimant = await PortalUser.open(browser, first.url);
   const claimId = await claimant.claim(invite, PORTAL.identity);
@@ -88,7 +86,6 @@ export async function makeHistory(stage: Stage): Promise<Omit<ReleaseSet, 'froze
     theft,
     devices,
     records,
-    undated,
     portal: { identity, memorable, secrets: { Note: base64(note) }, claimId, kitNote: KIT_NOTE },
   };
 }

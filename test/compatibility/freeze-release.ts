@@ -12,7 +12,6 @@ import { World } from '../e2e/harness/world.js';
 import { addRemote, type CopyStage, saveCopies, startCopies } from './freeze-copies.js';
 import { makeHistory } from './freeze-history.js';
 import { ChannelServers } from './channel-servers.js';
-import { freezeDisputes } from './freeze-old-forms.js';
 import { freezeReshare } from './freeze-reshare.js';
 import { addNode, CHANNEL_PORTS, saveFile, saveFolder } from './freeze-stage.js';
 import { Cli, guardianOf, postgresProgram } from './programs.js';
@@ -119,12 +118,8 @@ async function freeze(): Promise<void> {
   const world = new World();
   try {
     const out = world.path('set');
-    const [history, reshare, disputes] = await Promise.all([
-      freezeHistory(world, checkout, out),
-      freezeReshare(checkout, out),
-      freezeDisputes(checkout, out),
-    ]);
-    const set: ReleaseSet = { ...history, reshare, disputes };
+    const [history, reshare] = await Promise.all([freezeHistory(world, checkout, out), freezeReshare(checkout, out)]);
+    const set: ReleaseSet = { ...history, reshare };
     saveFile(out, 'set.json', `${JSON.stringify(set, null, 2)}\n`);
     cpSync(out, target, { recursive: true });
   } finally {

@@ -11,7 +11,6 @@ import { waitFor } from '../e2e/harness/wait.js';
 import { World } from '../e2e/harness/world.js';
 import { destroy } from '../e2e/support/fire.js';
 import { type CopyStage, startCopies } from './freeze-copies.js';
-import { initWithMisreadPassphrases } from './freeze-old-forms.js';
 import { addNode, enrolOwner, ownerNamed, put, RESHARE_PORT, saveFile, saveFolder } from './freeze-stage.js';
 import { Cli, guardianOf, WORKING_FOLDER, workingIn } from './programs.js';
 import type { FrozenGuardian, FrozenReshare } from './release-set.js';
@@ -31,8 +30,7 @@ export async function freezeReshare(checkout: string, out: string): Promise<Froz
     const choices = { program, environment: { WARDKEEP_TEST_PROGRAM: program }, preloads: [workingIn(world.folder)] };
     const nodes = [1, 2, 3].map((index) => addNode(world, index, choices, RESHARE_PORT));
     const [first, second, third] = nodes as [GuardianNode, GuardianNode, GuardianNode];
-    const misread = await initWithMisreadPassphrases([first, second], world, cli, save);
-    for (const node of [third]) {
+    for (const node of nodes) {
       await node.init();
       await node.start();
     }
@@ -81,8 +79,6 @@ export async function freezeReshare(checkout: string, out: string): Promise<Froz
         unsealSecrets: [],
         sharePassphrase: null,
       } as const;
-      if (misread[position])
-        return { ...plain, keySource: 'passphrase', passphraseFile: join(FOLDER, misread[position]) };
       return index === 3 ? { ...plain, storage } : plain;
     });
     const files = { copyFailure: { cause, at }, schedulePassphrase: SCHEDULE_PASSPHRASE, newerCopy };

@@ -58,7 +58,7 @@ export class FrozenFederation {
     const inherited = (process.env.NODE_OPTIONS ?? '').split(' ').filter((option) => !LIGHT_ARGON2.test(option));
     const preloads = PRELOADS.map((path) => `--import=${pathToFileURL(join(ROOT, 'test', path)).href}`);
     this.#environment = {
-      NODE_OPTIONS: [...inherited, ...preloads].join(' '),
+      NODE_OPTIONS: [...inherited, ...preloads, workingIn(this.path(this.#side.folder))].join(' '),
       PATH: [world.path('bin'), process.env.PATH].join(delimiter),
       WARDKEEP_TEST_CLOCK_FILE: world.path('clock'),
     };
@@ -203,7 +203,6 @@ export class FrozenFederation {
       name,
       url,
       folder: this.path(this.#side.folder, 'nodes', String(index)),
-      preloads: [workingIn(this.path(this.#side.folder))],
       logFile: join(this.world.logs, `g${String(index)}.log`),
       publicPort: this.ports[new URL(url).port] ?? 0,
       adminPort: 0,

@@ -92,10 +92,14 @@ function defineTests(release: Release): void {
     expect(heirs).toMatchObject([{ missing: 'DELAY_NOT_OVER', at: inheritance.waitEndsAt }]);
   });
 
-  it("tells the owner's other device when her deletion takes effect", async () => {
-    const { backups } = await frozen.cli.attempt('check-up', ...stateOf('deleter'));
-    expect(backups).toMatchObject([{ deletedFrom: deletion.effectiveAt }]);
-  });
+  /** Guardians count from the moment when they accepted the deletion, a little after the device had signed it. */
+  async function expectDeletionDate(): Promise<void> {
+    const [{ deletedFrom }] = (await frozen.cli.attempt('check-up', ...stateOf('deleter'))).backups;
+    expect(deletedFrom - deletion.effectiveAt).toBeGreaterThanOrEqual(0);
+    expect(deletedFrom - deletion.effectiveAt).toBeLessThan(10_000);
+  }
+
+  it("tells the owner's other device when her deletion takes effect", expectDeletionDate);
 
   if (undated !== undefined)
     describe('with an override that two of three guardians have signed without a date', () => {
@@ -157,9 +161,7 @@ function defineTests(release: Release): void {
       await frozen.start(running);
     };
     await restartOn(119);
-    expect((await frozen.cli.attempt('check-up', ...stateOf('deleter'))).backups).toMatchObject([
-      { deletedFrom: deletion.effectiveAt },
-    ]);
+    await expectDeletionDate();
     for (const index of running) expect(await statusOn(index)).toBe('committed');
     await restartOn(121);
     for (const index of running) await waitFor('the erasure', async () => (await statusOn(index)) === 'deleted');

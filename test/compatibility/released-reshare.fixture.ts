@@ -57,11 +57,13 @@ function defineTests(release: Release, side: FrozenReshare): void {
     expect(await frozen.recoverOwn(side.owner, side.invite, [1, 2, 3])).toEqual(side.owner.secrets);
   });
 
-  const untilCleaned = (index: number) =>
-    waitFor('the clean-up', async () => (await frozen.at(index).get('/admin/v1/survival')).oldFiles === null, 180_000);
+  /** Nodes delete nothing unasked here, because too few guardians send copies of the new epoch. */
+  async function deleteOldFiles(index: number): Promise<void> {
+    await frozen.at(index).post('/admin/v1/survival/delete-old-files', { epoch: 2, acceptsRisk: true });
+  }
 
   it("delete the restored guardian's copies of the old epoch, except its former machine's newer one", async () => {
-    await untilCleaned(3);
+    await deleteOldFiles(3);
     const kept = (await webdav.list('3')).filter((name) => name.includes('.keys1.'));
     expect(kept).toContain(side.newerCopy);
     expect(kept).not.toContain(side.guardians[2]!.storage!.copies[0]);
@@ -72,8 +74,8 @@ function defineTests(release: Release, side: FrozenReshare): void {
   (process.platform === 'linux' ? it : it.skip)(
     'replace the scheduled file by one with the stored passphrase',
     async () => {
-      await untilCleaned(2);
-      await waitFor('a scheduled file', () => scheduled().length > 0);
+      await waitFor('a scheduled file', () => scheduled().some((name) => name.includes('epoch2')));
+      await deleteOldFiles(2);
       expect(scheduled()).toEqual([expect.stringContaining('epoch2')]);
       const file = frozen.path(side.folder, 'scheduled', scheduled()[0]!);
       const options = ['--check', '--passphrase-file', frozen.cli.file(side.schedulePassphrase)];
