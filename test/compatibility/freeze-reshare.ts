@@ -19,6 +19,7 @@ const FOLDER = 'reshare';
 const SCHEDULE_PASSPHRASE = 'four grey geese on the frozen pond';
 /** Smaller than any copy. */
 const MAX_FILE_BYTES = 2000;
+const COPY_FAILURE = 'STORAGE_FILE_TOO_LARGE';
 
 /** Writes the federation into the set in `out`. */
 export async function freezeReshare(checkout: string, out: string): Promise<FrozenReshare> {
@@ -43,8 +44,8 @@ export async function freezeReshare(checkout: string, out: string): Promise<Froz
     const newerCopy = await restoreFromCopy(stage, third, cli);
     await startCopies(stage, first, 1, 'webdav');
     await setCopies(first, { storage: limited.form('1') });
-    const { cause, at } = await waitFor('a copy to fail', async () => (await copiesOf(first)).problem);
-    ok(cause);
+    const problem = await waitFor('a copy to fail', async () => (await copiesOf(first)).problem);
+    ok(Object.values(problem).includes(COPY_FAILURE), JSON.stringify(problem));
     const scheduled = world.path('scheduled');
     mkdirSync(scheduled);
     const schedule = {
@@ -81,7 +82,11 @@ export async function freezeReshare(checkout: string, out: string): Promise<Froz
       } as const;
       return index === 3 ? { ...plain, storage } : plain;
     });
-    const files = { copyFailure: { cause, at }, schedulePassphrase: SCHEDULE_PASSPHRASE, newerCopy };
+    const files = {
+      copyFailure: { cause: COPY_FAILURE, at: problem.at },
+      schedulePassphrase: SCHEDULE_PASSPHRASE,
+      newerCopy,
+    };
     return { folder: FOLDER, frozenAt: Date.now(), guardians, reshareId, invite, owner, ...files };
   } finally {
     await world.close();
