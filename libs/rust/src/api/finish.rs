@@ -136,7 +136,8 @@ pub struct ClaimedWill {
     ///
     /// `expired`: it needs a new claim.
     ///
-    /// `unsupported`: not every guardian has upgraded.
+    /// `unsupported`: guardians cannot move it until someone upgrades, or report a stage that this client does not
+    /// know.
     pub status: ClaimedWillStatus,
     /// When the former key deleted it, if an override has voided that. The deletion may still be her own, so the
     /// will stays `ready` until she asks for `restore_deleted_will`.

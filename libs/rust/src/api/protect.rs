@@ -52,8 +52,7 @@ impl Client {
     }
 
     /// Whether to offer `without_spare` when a new backup fails with `TOO_FEW_GUARDIANS`: as many guardians
-    /// respond as a recovery needs, and all guardians run 0.13 or later. False if that many always include a
-    /// spare. It is advice only.
+    /// respond as a recovery needs. False if that many always include a spare. It is advice only.
     ///
     /// # Errors
     ///
@@ -222,8 +221,7 @@ pub struct ProtectWalletRequest {
     /// With invites for every federation that it has joined, and for every guardian that it can name.
     pub wallet: FedimintWallet,
     /// The owner agrees to finish a new backup with only q guardians, and to keep her own copy while it
-    /// `has_no_spare`. It has no effect on a renewal, or if `min_receipts` is a number. Until all guardians run
-    /// 0.13, it means `fewest`.
+    /// `has_no_spare`. It has no effect on a renewal, or if `min_receipts` is a number.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub without_spare: bool,
 }

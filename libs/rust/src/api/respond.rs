@@ -20,8 +20,8 @@ impl Client {
     }
 
     /// Stops a claim on all of this owner's backups, also after it has opened one. Succeeds once q guardians
-    /// accept; the rest are then too few to issue tickets. Send one for each listed backup: a device can hold
-    /// unrelated keys, and guardians that run 0.2.0 apply it only to the named one.
+    /// accept; the rest are then too few to issue tickets. Send one for each listed backup, because a device can
+    /// hold unrelated keys.
     ///
     /// Returns each guardian's outcome; those that were offline get the veto by replication. With `is_void`, the
     /// claim is not stopped.
