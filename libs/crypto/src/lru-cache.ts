@@ -1,3 +1,4 @@
+/** Bounded caches. */
 import { LRUCache } from 'lru-cache';
 
 type Defined = object | string | number | boolean;

@@ -73,7 +73,7 @@ export function responseVerifier(
       throw new ProtocolError('WRONG_SUBJECT', 'manifest belongs to another will');
     return will;
   };
-  return ({ votes, vouches = [], admissions, backups, ...rest }) => ({
+  return ({ votes, vouches, admissions, backups, ...rest }) => ({
     ...rest,
     ...(rest.wills && { wills: rest.wills.map(verifyWill) }),
     votes: votes.map((text) => voteOf(text)),
