@@ -14,7 +14,8 @@ import { SecretBytes, systemRng, utf8 } from '@wardkeep/crypto/internal';
 import { encodeInvite, parseInvite, type Invite } from '@wardkeep/protocol/internal';
 import '@wardkeep/testing';
 import { claimAs, failureOf, newIdentity, textOf, untilReleasable } from '../support/claims/index.js';
-import { RunningFederation, waitFor } from '../harness/index.js';
+import { replicatedInvite } from '../support/claims/replication.js';
+import { acceptAll, agreeAll, RunningFederation, untilStage, waitFor } from '../harness/index.js';
 
 const ALL = [1, 2, 3];
 const memorable = 'the blue boat at Arosa';
@@ -179,4 +180,44 @@ describe('when a federation enrols only by invite', () => {
     expect(statuses[0]?.length).toBeGreaterThanOrEqual(5);
     expect(new Set(statuses.map((each) => JSON.stringify([...each].sort()))).size).toBe(1);
   });
+});
+
+it('honours open invites, and only those, after a guardian has been replaced', async () => {
+  const federation = await RunningFederation.found({
+    inProcess: true,
+    guardians: 3,
+    policies: { openEnrolment: false },
+  });
+  try {
+    const enrolWith = async ({ code }: { readonly code: string }) => {
+      const device = federation.device();
+      await join(device, code);
+      const secrets = [{ label: 'wallet', kind: 'bip39', bytes: SecretBytes.from(utf8('a seed')) }];
+      return (await enrol(device, { identity: newIdentity(), memorable, secrets })).holders;
+    };
+    const ofStaying = await replicatedInvite(federation, { uses: 2, by: 2 });
+    const ofLeaving = await replicatedInvite(federation, { uses: 1, by: 3 });
+    const revoked = await replicatedInvite(federation, { uses: 1, by: 1 });
+    await enrolWith(ofStaying);
+    await federation.at(1).post(`/admin/v1/invites/${revoked.inviteId}/revoke`);
+    // A newcomer can still verify statements of the epoch that it ends, but of none before.
+    await untilStage(federation.nodes, await agreeAll(federation.nodes, { reason: 'routine' }), 'done');
+    const newcomer = await federation.world.makeNode({ name: 'Dora' });
+    await newcomer.start();
+    const joining = [(await newcomer.get('/admin/v1/card')).card];
+    const reshareId = await agreeAll(federation.nodes, { reason: 'routine', leaving: [3], joining });
+    await acceptAll([newcomer], reshareId);
+    const present = [federation.at(1), federation.at(2), newcomer];
+    await untilStage(present, reshareId, 'done');
+
+    const known = async () => (await newcomer.get('/admin/v1/invites')).invites as { inviteId: string; uses: number }[];
+    await waitFor('the newcomer to know both invites', async () => (await known()).length >= 2);
+    const usesLeft = Object.fromEntries((await known()).map(({ inviteId, uses }) => [inviteId, uses]));
+    expect(usesLeft).toEqual({ [ofStaying.inviteId]: 1, [ofLeaving.inviteId]: 1 });
+    for (const invite of [ofStaying, ofLeaving]) expect(await enrolWith(invite)).toEqual([1, 2, 4]);
+    expect(await failureOf(enrolWith(ofStaying))).toBe('RefusedError INVITE_USED_UP');
+    for (const node of present) expect((await node.get('/admin/v1/log/equivocations')).equivocations).toEqual([]);
+  } finally {
+    await federation.close();
+  }
 });

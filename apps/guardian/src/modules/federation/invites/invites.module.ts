@@ -1,5 +1,6 @@
 import { Module } from '@nestjs/common';
 import { PortalModule } from '../portal/portal.module.js';
+import { InviteHandoverWorker } from './invite-handover.worker.js';
 import { InviteHandler, InviteRevocationHandler } from './invite.handler.js';
 import { InvitesController } from './invites.controller.js';
 import { InvitesRepository } from './invites.repository.js';
@@ -9,7 +10,7 @@ import { InvitesService } from './invites.service.js';
 @Module({
   imports: [PortalModule],
   controllers: [InvitesController],
-  providers: [InviteHandler, InviteRevocationHandler, InvitesRepository, InvitesService],
+  providers: [InviteHandler, InviteHandoverWorker, InviteRevocationHandler, InvitesRepository, InvitesService],
   exports: [InvitesRepository],
 })
 export class InvitesModule {}

@@ -80,6 +80,15 @@ export class InvitesRepository {
     return row === null ? null : inviteOf(row);
   }
 
+  /** The invites that still admit an owner, newest first. */
+  listOpen(reader: Reads, now: number, limit: number): Promise<Row<'invites'>[]> {
+    const open = selectRows('invites')
+      .where('revoked_at', 'is', null)
+      .where('expires_at', '>', now)
+      .whereRef('used', '<', 'uses');
+    return reader.all(open.orderBy('created_at', 'desc').limit(limit));
+  }
+
   /** @returns Whether a use was left. */
   async takeUse(tx: Tx, inviteId: string): Promise<boolean> {
     return (await tx.run(countUse(inviteId))) === 1;
