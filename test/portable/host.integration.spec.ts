@@ -6,6 +6,7 @@ import { constants, createContext, runInContext, Script } from 'node:vm';
 import { describe, expect, it, jest } from '@jest/globals';
 import { hashRaw } from '@node-rs/argon2';
 import * as client from '@wardkeep/client';
+import { memoryStore } from '@wardkeep/client/internal';
 import * as native from '@wardkeep/crypto/internal';
 import { encodeInvite, KDF_FLOOR } from '@wardkeep/protocol/internal';
 import { build } from 'esbuild';
@@ -43,7 +44,7 @@ const { Wardkeep } = realm;
 
 function contextWith(host: object, options: object = {}, build = Wardkeep): Json {
   build.setHost({ ...HOST, ...host });
-  return build.clientContext({ store: build.memoryStore(), ...options });
+  return build.clientContext({ store: memoryStore(), ...options });
 }
 
 describe('the single file', () => {
@@ -109,7 +110,7 @@ describe('a faulty host', () => {
   it('gets NOT_READY before setHost, and HOST_INVALID on an engine without Unicode data', () => {
     const bare = load('String.prototype.normalize = function () { return String(this) }').Wardkeep;
     expect(() => bare.setHost(HOST)).toThrow(coded('HOST_INVALID'));
-    expect(() => bare.clientContext({ store: bare.memoryStore() })).toThrow(coded('NOT_READY'));
+    expect(() => bare.clientContext({ store: memoryStore() })).toThrow(coded('NOT_READY'));
     expect(() => bare.generateSecretPhrase()).toThrow(coded('NOT_READY'));
   });
 

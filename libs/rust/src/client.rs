@@ -101,7 +101,7 @@ impl Client {
         self.run(operation, true, arguments).await
     }
 
-    /// As [`Client::call`], for a function that takes no context, such as `assessMemorable`.
+    /// As [`Client::call`], for a function that takes no context, such as `normalizeIdentity`.
     ///
     /// # Errors
     ///

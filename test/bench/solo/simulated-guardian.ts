@@ -9,6 +9,7 @@ import {
 } from '@wardkeep/crypto/internal';
 import {
   kemDigestOf,
+  VERSION_FLOOR,
   signStatement,
   verifyCard,
   verifyUrlAnnouncement,
@@ -32,7 +33,7 @@ export interface SimulatedGuardian {
 
 /** The member of a card that offers a suite. */
 export const softwareVersionOf = (suite: Suite, keys: KemKeys): string =>
-  suite === 'wardkeep-2' ? `0.1.0+${kemDigestOf(keys)}` : '0.1.0';
+  suite === 'wardkeep-2' ? `${VERSION_FLOOR}+${kemDigestOf(keys)}` : VERSION_FLOOR;
 
 /**
  * Makes a guardian.

@@ -1,6 +1,6 @@
 // @tier full
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
-import type { ClientContext } from '@wardkeep/client/internal';
+import { type ClientContext, memoryStore } from '@wardkeep/client/internal';
 import { encodeBech32m } from '@wardkeep/crypto/internal';
 import type { IdentityInput } from '@wardkeep/protocol/internal';
 import { execFile } from 'node:child_process';
@@ -170,8 +170,7 @@ describe("when a wallet maker runs the README's examples", () => {
   });
   afterAll(() => federation?.close());
 
-  const newDevice = (store = installed.memoryStore()): ClientContext =>
-    installed.clientContext({ store, clock: time.clock });
+  const newDevice = (store = memoryStore()): ClientContext => installed.clientContext({ store, clock: time.clock });
   const claimOf = async (device: Pick<ClientContext, 'store'>) => (await installed.readState(device)).claims.at(-1);
   async function approve(device: Pick<ClientContext, 'store'>, identity: IdentityInput): Promise<void> {
     await approveOn(federation.nodes.slice(0, 2), await claimOf(device), identity);
@@ -229,7 +228,7 @@ describe("when a wallet maker runs the README's examples", () => {
     const { walletBackup } = await load('wallet');
     const [identity, meta] = [newIdentity(), { 'wardkeep:invite': invite }];
     function newApp(...wallets: object[]) {
-      const [store, shown] = [installed.memoryStore(), [] as string[]];
+      const [store, shown] = [memoryStore(), [] as string[]];
       const host = {
         name: wallet.app,
         savedWallets: () => wallets,

@@ -107,7 +107,7 @@ describe('when a backup has been recovered after a reshare, but not renewed', ()
     const backupId = backupIdOf(origin);
     const memorable = normalizeMemorable(PHRASE);
     const salt = hasCheck
-      ? await buildCheckedSalt(planKeyOf(ownerKey, backupId), memorable, systemRng)
+      ? await buildCheckedSalt(planKeyOf(ownerKey, backupId, 'wardkeep-2'), memorable, systemRng)
       : systemRng.bytes(16);
     const backup = await sealBackup(
       {

@@ -4,6 +4,7 @@ import { parseEnvelopeOf, type BuiltClaim, type SealedBackup } from '@wardkeep/p
 import { codeOf, EPOCHS, keyOf, OPERATOR, textOf } from '../../testing/claimants.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 import { describeOnBothEngines, epochsOn } from '../../testing/databases.js';
+import { OWN_INDEX } from '../../testing/node-under-test.js';
 import { APPROVE, INHERITANCE_POLICY, DAY, HEIR, heirsOn } from '../../testing/heirs.fixture.js';
 
 describeOnBothEngines('when one of two backups was released to heirs', (databases) => {
@@ -44,7 +45,7 @@ describeOnBothEngines('when one of two backups was released to heirs', (database
       expect(await rowOf(built)).toMatchObject({ status: 'released', expires_at: node.clock.now() + 90 * DAY });
     });
 
-    it('releases no more and voids the override once a guardian retracts its approval', async () => {
+    it('releases no more and voids a stored undated override once a guardian retracts its approval', async () => {
       await node.votes.vote(built.claim.id, APPROVE, OPERATOR);
       for (const index of node.fewer) await heirs.approveAs(index, built);
       await node.identityChecked(built.claim.id);
@@ -61,8 +62,7 @@ describeOnBothEngines('when one of two backups was released to heirs', (database
       for (const index of node.fewer.slice(1)) await heirs.matchAs(index, built, [first, second]);
       await node.sayAs('bo', 'veto', { claimId, backupId });
       const about = { claimId, backupId, ownerKey, since: Date.parse('2030-11-03') };
-      for (const index of node.fewer) await node.takeAs(index, 'override', about);
-      await node.overrides.override(claimId, { ...APPROVE, backupId }, OPERATOR);
+      for (const index of [...node.fewer, OWN_INDEX]) await node.takeAs(index, 'override', about);
       expect(await node.count('owner_key_overrides')).toBe(1);
       await release();
       expect(await codeOf(() => node.votes.vote(claimId, APPROVE, OPERATOR))).toBe('ok');

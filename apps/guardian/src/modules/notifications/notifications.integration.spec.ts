@@ -36,7 +36,11 @@ describeOnBothEngines('when people are notified of claims', (databases) => {
     const [mail = ''] = mails;
     expect(mail).toContain('To: ada@example.org');
     expect(mail).toContain('http://127.0.0.1:1/#/backups');
-    for (const secret of ['Löwe', 'Ada Maria', '1984', 'Cara', claim.id]) expect(mail).not.toContain(secret);
+    // Only the pause link names the claim, in a fragment that no server sees.
+    const [before = '', link = '', ...rest] = mail.replaceAll('=\r\n', '').split(/(#\/pause\/\S+)/);
+    expect(link).toContain(claim.id);
+    for (const secret of ['Löwe', 'Ada Maria', '1984', 'Cara', claim.id])
+      expect([before, ...rest].join()).not.toContain(secret);
     expect(await read()).toEqual(['ada@example.org: Wardkeep: Someone is trying to recover your backup']);
     for (const index of others) await node.voteAs(index, claim.id);
     await node.sweeper.sweep();

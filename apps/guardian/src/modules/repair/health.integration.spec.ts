@@ -193,7 +193,7 @@ describe('anti-entropy', () => {
   const invitesOn = (node: FederationNode): Promise<number> =>
     countWhere(node.get(Database), 'statements', { type: 'invite' });
 
-  it('counts a peer without the routes as unknown, not as lacking', async () => {
+  it('counts a peer that refuses to compare as unknown, not as lacking', async () => {
     const shown = await intercepting(
       first,
       async (request, send) =>
@@ -207,7 +207,7 @@ describe('anti-entropy', () => {
       () => scrub(first),
     );
     expect(shown.replication).toMatchObject({
-      unknown: [{ index: 3, cause: 'outdated' }],
+      unknown: [{ index: 3, cause: 'refused' }],
       byHolders: [{ holders: 2, backups: 2 }],
       underReplicated: 0,
     });

@@ -1,13 +1,7 @@
 // @tier ci
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { ReshareView } from '@wardkeep/operator';
-import {
-  type Membership,
-  proposeSuccessor,
-  signingKeyField,
-  signStatement,
-  verifyCard,
-} from '@wardkeep/protocol/internal';
+import { type Membership, proposeSuccessor, signingKeyField, verifyCard } from '@wardkeep/protocol/internal';
 import { buildGuardian, seededRng } from '@wardkeep/testing';
 import { Database } from '../../platform/database/index.js';
 import { Keystore } from '../../platform/keystore/keystore.js';
@@ -39,9 +33,8 @@ describe('when one guardian makes proposals that nobody wants', () => {
     const { current, name } = membership;
     const issuedAt = Date.now();
     const guardians = [4, 5, 6].map((index) => {
-      const { card, signing } = buildGuardian(index, seededRng(`${epoch} ${index}`), issuedAt, { epoch });
-      const body = { ...card.body, softwareVersion: `0.8.0+${'A'.repeat(32)}` };
-      return { index, card: verifyCard(signStatement<'guardian-card'>(body, signing).text) };
+      const { card } = buildGuardian(index, seededRng(`${epoch} ${index}`), issuedAt, { epoch });
+      return { index, card: verifyCard(card.text) };
     });
     const terms = { name, configId: current.id, policies: { ...current.policies, ...policies } } as Membership['terms'];
     const successor = proposeSuccessor(

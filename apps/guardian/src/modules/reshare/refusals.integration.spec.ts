@@ -137,10 +137,14 @@ describe('when a node without a federation is invited', () => {
 
   /** An invitation for this node to replace a federation's third guardian. */
   const invitationOf = async (seed: string, recoverThreshold = 2, epoch = 2) => {
-    const federation = buildFederation({ guardians: 3, seed });
+    // These guardians run no node that could supply X-Wing keys.
+    const suite = 'wardkeep-1';
+    const federation = buildFederation({ guardians: 3, seed, suite });
     const { membership, config, now } = federation;
     const seat = await newcomer.get(InvitationService).cardFor(epoch);
-    const next = [1, 2].map((index) => buildGuardian(index, seededRng(`${seed} ${String(index)}`), now, { epoch }));
+    const next = [1, 2].map((index) =>
+      buildGuardian(index, seededRng(`${seed} ${String(index)}`), now, { epoch, suite }),
+    );
     const staying = next.map(({ index, card }) => ({ index, card: verifyCard(card.text) }));
     const guardians = [...staying, { index: 4, card: verifyCard(seat.card.text) }];
     const { signing } = guardianAt(federation, 1);

@@ -6,7 +6,6 @@ import { signAsOwner } from '@wardkeep/testing';
 import { describeOnBothEngines } from '../../../testing/databases.js';
 import { OWN_INDEX } from '../../../testing/node-under-test.js';
 import { CheckUpService } from '../../backups/enrolment/check-up.service.js';
-import { FederationService } from '../../membership/federation.service.js';
 import { keyOf } from '../../../testing/claimants.fixture.js';
 import { INHERITANCE_POLICY, DAY, heirsOn } from '../../../testing/heirs.fixture.js';
 import { type MailingNode, startMailingNode } from '../mailing-node.fixture.js';
@@ -31,7 +30,7 @@ describeOnBothEngines('the address at which an owner is warned', (databases) => 
     const { node, sealed } = notified;
     const { backupId, paths, number } = sealed.policy.body;
     const plan = { ...EMPTY_PLAN, owner: { ...EMPTY_PLAN.owner, mail } };
-    const signer = { membership: await node.get(FederationService).current(), ownerKey: keyOf('ada') };
+    const signer = { membership: node.federation.membership, ownerKey: keyOf('ada') };
     const input = { ...signer, backupId, policy: { number: number + 1, paths, plan }, issuedAt: node.clock.now() };
     const { policy, parcels } = await buildPolicy(input, systemRng);
     await node.statements.accept({ text: policy.text, parcels: [...parcels] }, 'client');

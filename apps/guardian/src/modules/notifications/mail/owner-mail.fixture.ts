@@ -11,7 +11,6 @@ import { originOf } from '@wardkeep/testing';
 import { keyOf, type VersionChoices } from '../../../testing/claimants.fixture.js';
 import { INHERITANCE_POLICY } from '../../../testing/heirs.fixture.js';
 import { startOwnerNode } from '../../claims/status/owner-node.fixture.js';
-import { FederationService } from '../../membership/federation.service.js';
 import { headerOf } from '../mailing-node.fixture.js';
 
 export const ADA = 'ada@example.org';
@@ -58,7 +57,7 @@ export async function startOwnerMail(database: Parameters<typeof startOwnerNode>
         ...choices,
       }),
     async change({ policy: { body } }: SealedBackup, number: number, address: string, paths = {}) {
-      const signer = { membership: await node.get(FederationService).current(), ownerKey: keyOf('ada') };
+      const signer = { membership: node.federation.membership, ownerKey: keyOf('ada') };
       const wanted = { number, paths: { ...body.paths, ...paths }, plan: planFor(address) };
       const input = { ...signer, backupId: body.backupId, policy: wanted, issuedAt: node.clock.now() };
       const { policy, parcels } = await buildPolicy(input, systemRng);
