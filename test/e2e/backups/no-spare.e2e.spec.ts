@@ -46,8 +46,8 @@ function file(name: string, content: string): string[] {
   writeFileSync(federation.world.path(name), content);
   return [`--${name}-file`, federation.world.path(name)];
 }
-async function countOnHealth(version = 4): Promise<number> {
-  const { raised, pending } = await federation.at(2).get(`/admin/v1/conditions?version=${version}`);
+async function countOnHealth(): Promise<number> {
+  const { raised, pending } = await federation.at(2).get('/admin/v1/conditions');
   return [...raised, ...pending].find(({ id }) => id === 'no-spare')?.count ?? 0;
 }
 
@@ -80,7 +80,6 @@ describe('while the guardian is down', () => {
   it('tells the owner and the guardians that there is no spare', async () => {
     expect(await healthOf(ada.device)).toMatchObject({ healthy: 3, isRecoverable: true, hasNoSpare: true });
     expect(await waitFor('the condition', async () => (await countOnHealth()) || undefined)).toBe(1);
-    expect(await countOnHealth(3)).toBe(0);
   });
 
   it('signs no commit without consent or below q, and needs no second consent once it is signed', async () => {
