@@ -1,9 +1,10 @@
 import { Badge, Group, Stack, Text } from '@mantine/core';
 import { outageCauseOf, type PeerView } from '@wardkeep/operator';
-import { isBelowFloor, LIMITS, VERSION_FLOOR } from '@wardkeep/protocol/internal';
+import { LIMITS } from '@wardkeep/protocol/internal';
 import { Hint, Icon, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Facts } from '../../shell/facts.js';
+import { MustUpgrade } from './must-upgrade.js';
 
 function Reachability({ peer }: { readonly peer: PeerView }): React.JSX.Element {
   const { t } = useTranslation();
@@ -85,9 +86,7 @@ export function PeerRow(props: {
           </Group>
         </Group>
         <Facts facts={facts} />
-        {isBelowFloor(peer.softwareVersion) ? (
-          <Text size="sm">{t('peer.behind', { name: peer.name, version: VERSION_FLOOR })}</Text>
-        ) : null}
+        <MustUpgrade peer={peer} />
         {peer.problem === 'KEYS_OUTDATED' ? <Text size="sm">{t('peer.outdatedKeysText')}</Text> : null}
         {peer.reachable === true && peer.problem !== null ? (
           <Text size="sm">{t(`conditions.causes.${outageCauseOf(peer.problem)}`, { name: peer.name })}</Text>

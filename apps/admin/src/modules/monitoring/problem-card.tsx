@@ -3,10 +3,11 @@ import { type ConditionId, CONDITIONS, type ConditionView, outageCauseOf } from 
 import { Icon, SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
-import { useAdminQuery, useMe } from '../../api/queries.js';
+import { useAdminQuery, useFederation, useMe } from '../../api/queries.js';
 import { Facts } from '../../shell/facts.js';
 import { RepairAdvice } from '../backups/repair.js';
 import { useGuardianName } from '../backups/use-guardian-name.js';
+import { MustUpgrade } from '../federation/must-upgrade.js';
 import { isRepairAgreed, type Problem } from './problems.js';
 
 const SCREENS: Readonly<Record<string, { readonly action: string; readonly isForAdmins: boolean }>> = {
@@ -80,6 +81,17 @@ function OutageAdvice(props: {
   );
 }
 
+/** The condition lists everyone whose release differs, also those who are ahead. */
+function GuardiansBehind(): React.JSX.Element {
+  return (
+    <>
+      {useFederation().data?.peers.map((peer) => (
+        <MustUpgrade key={peer.index} peer={peer} />
+      ))}
+    </>
+  );
+}
+
 function Advice({ kind, state, conditions }: Problem): React.JSX.Element {
   const { t } = useTranslation();
   const [worst] = conditions;
@@ -90,6 +102,7 @@ function Advice({ kind, state, conditions }: Problem): React.JSX.Element {
   return (
     <>
       <Text>{t(`conditions.list.${worst.id}.remedy`)}</Text>
+      {kind === 'version-skew' ? <GuardiansBehind /> : null}
       <ConditionFacts {...worst} />
       <ScreenLink id={worst.id} />
     </>
