@@ -59,7 +59,7 @@ export function assessBackups(
   const { size } = federation.config;
   const responses = responsesIn(outcomes);
   const reports = outcomes.flatMap((each) => (each.kind === 'ok' ? [each.value] : []));
-  // Only a restore by declaration forgets. Without one, a missing deletion means an early release that reports none.
+  // Only a restore by declaration forgets a change.
   const wasRestored = federation.membership.instances.some(({ isAttended }) => isAttended);
   const assessed = backups.map(async (stored) => {
     // No owner key is expected: a backup that was taken over keeps its former owner's manifest until it is rotated.

@@ -121,7 +121,7 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
     // A reload loses the secret, so return to the first step.
     if (isLost) void navigate(-1);
   }, [isLost, navigate]);
-  // A backup from an early release has no stored name.
+  // A stored backup can lack its name.
   const hasName = readIdentity(typed.identity, now).error === null;
   const step = isLost || wanted === 'secret' ? 'secret' : hasName && !isChangingName ? 'review' : 'owner';
   const back = (): void => void navigate(-1);

@@ -74,7 +74,7 @@ export class MailTurnService {
     return (await this.epochParts.listWithout(this.database, current.epoch)).length > 0;
   }
 
-  /** A peer that is down, or whose release lacks this route, counts as idle. */
+  /** A peer that is down counts as idle. */
   async #request(index: number, epoch: number, signal?: AbortSignal): Promise<ChangeNotificationsStatus> {
     try {
       const response = await this.peers.safeCall(index, 'changeMail', { epoch }, { signal });

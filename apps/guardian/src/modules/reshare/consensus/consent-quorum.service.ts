@@ -7,7 +7,7 @@ import {
   type StatementId,
 } from '@wardkeep/protocol/internal';
 import { PeerClient } from '../../peers/peer.client.js';
-import { isPeerFailure, PeerRejectedError } from '../../peers/transport.js';
+import { isPeerFailure } from '../../peers/transport.js';
 import { ConsentService } from '../state/consent.service.js';
 import { ReshareRecordService } from '../state/reshare-record.service.js';
 
@@ -66,8 +66,7 @@ export class ConsentQuorumService {
       return response.data?.isGiven === true;
     } catch (error) {
       if (!isPeerFailure(error)) throw error;
-      // A node of the first release has no such route. It asks its operator during the freeze.
-      return error instanceof PeerRejectedError && error.code === 'NOT_FOUND';
+      return false;
     }
   }
 }

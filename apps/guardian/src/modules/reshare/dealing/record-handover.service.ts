@@ -112,7 +112,7 @@ export class RecordHandoverService {
     await this.transfer.catchUp({ config, among, isLastChance: true });
   }
 
-  /** Fetches the people named in death notices, and those in claims from guardians whose release cannot report records. */
+  /** Fetches the people named in death notices, which no record transfer brings. */
   async #learnPeople({ freezes }: ReshareRecord): Promise<void> {
     const until = this.clock.now() + PEOPLE_MS;
     await Promise.all(

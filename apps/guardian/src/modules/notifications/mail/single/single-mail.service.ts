@@ -83,7 +83,7 @@ export class SingleMailService {
     return digests.map((digest) => encodeBase64url(this.keystore.lookupHmac(utf8(`sent-mail/${digest}`))));
   }
 
-  /** A peer that is down, or whose release lacks the route, gives no report. */
+  /** A peer that is down gives no report. */
   async #ask(index: number, query: SentMailQuery, signal: AbortSignal) {
     try {
       const report = await this.peers.safeCall(index, 'sentMail', query, { signal });
