@@ -66,7 +66,7 @@ export class OwnerKeyHandler implements StatementHandler<'owner-key'> {
     const isVetoed = snapshot.backups.some((each) => each.manifestId === manifestId && each.vetoedBy.length > 0);
     if (isVetoed && snapshot.state.approvedAt !== null && !isFromPeer(origin))
       throw claimProblem('CLAIM_VETOED', 'the owner of the backup has vetoed this claim');
-    // An earlier release of shares does not exempt a claimant from a pause or from rejections.
+    // A claimant who already has her shares is not exempt from a pause or from rejections.
     if (objectionsOf(snapshot.facts).length > 0 && !isFromPeer(origin))
       requireReleasable(snapshot, manifestId, this.clock.now());
     const { row, header } = await this.backupOf(manifestId, snapshot);
