@@ -39,7 +39,7 @@ export interface TestMember {
 
 export const ISSUED_AT = 1_760_000_000_000;
 /** The longest version that fits a card beside the digest of its X-Wing keys. */
-export const CARD_VERSION = '0.20.10';
+export const CARD_VERSION = '0.21.10';
 
 const seedOf = (name: string, epoch: number): string => (epoch === 1 ? name : `${name} in epoch ${String(epoch)}`);
 /** Made once: properties sign hundreds of statements with the same few keys. */

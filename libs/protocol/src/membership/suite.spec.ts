@@ -59,7 +59,7 @@ describe("a config's suite", () => {
 
   it("leaves the card's version readable", () => {
     const { card } = members[0]!;
-    expect(cardVersionOf(card)).toBe('0.20.10');
+    expect(cardVersionOf(card)).toBe('0.21.10');
   });
 });
 

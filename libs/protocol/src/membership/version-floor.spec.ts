@@ -1,7 +1,7 @@
 import { expect, it } from '@jest/globals';
 import { isBelowFloor, VERSION_FLOOR } from './version-floor.js';
 
-it.each([VERSION_FLOOR, `${VERSION_FLOOR}+${'A'.repeat(32)}`, '0.19.10', '0.20.0', '0.100.0', '1.0.0', null])(
+it.each([VERSION_FLOOR, `${VERSION_FLOOR}+${'A'.repeat(32)}`, '0.21.10', '0.22.0', '0.100.0', '1.0.0', null])(
   '%s is not below the floor',
   (version) => {
     expect(isBelowFloor(version)).toBe(false);
