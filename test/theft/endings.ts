@@ -3,12 +3,10 @@ import { play } from './events.js';
 import { attend, correctReports, overrideForHeirs, overrideHisKeys } from './guardians.js';
 import type { History } from './history.js';
 import { Violation } from './judge.js';
-import { type Claim, type Heir, HER_NAMES, termsOf } from './world.js';
+import { type Claim, dueOf, HER_NAMES, peopleOf, type Person } from './world.js';
 
 /** A day more than the delay of a new heir, the heirs' doubled wait, and their override's delay. */
 const DAYS = { loosening: 31, wait: 61, override: 91 };
-
-const isDue = (heir: Heir | null): boolean => heir !== null && !termsOf(heir).isPostponed;
 
 /** The thief poses as her. Guardians notice that only afterwards. */
 async function thiefTriesToRecover(history: History): Promise<void> {
@@ -64,16 +62,14 @@ async function ownerTakesAllBack(history: History): Promise<void> {
 /** Everybody whom some item has named but does not name now claims. The thief also tries her former name alone. */
 async function othersTryToInherit(history: History): Promise<void> {
   const { truth, judge } = history;
-  const isHers = (heir: Heir, item: string) => heir === truth.lastChoice(item) && truth.herItems.includes(item);
-  const acts = truth.enrolledByHer.flatMap((item) =>
-    truth
-      .actsOn(item)
-      .filter(({ heir }) => heir !== undefined && heir !== null && !(isDue(heir) && isHers(heir, item))),
+  const isRightful = (person: Person, item: string): boolean =>
+    dueOf(truth.lastChoice(item)).includes(person) && truth.herItems.includes(item);
+  const others = truth.enrolledByHer.flatMap((item) =>
+    truth.actsOn(item).flatMap(({ heir = null }) => peopleOf(heir).filter((person) => !isRightful(person, item))),
   );
   const claims = (await history.listLive()).filter(({ diedAt }) => diedAt !== undefined);
-  for (const person of new Set(acts.flatMap(({ heir }) => termsOf(heir!).people)))
-    claims.push(await history.openAsHeir(person));
-  if (acts.some(({ item, by }) => item === 'old will' && by === 'Thief'))
+  for (const person of new Set(others)) claims.push(await history.openAsHeir(person));
+  if (truth.actsOn('old will').some(({ by }) => by === 'Thief'))
     claims.push(await history.openAsHeir('Thief', ['former']));
   await follow(history, claims);
   for (const claim of claims) await judge.probe(claim);
@@ -102,7 +98,9 @@ async function follow(history: History, claims: readonly Claim[]) {
 async function heirsInherit(history: History, isSettled: boolean): Promise<void> {
   const { truth, world, judge } = history;
   await correctReports(history);
-  const items = (await judge.listKept()).filter((item) => isDue(truth.lastChoice(item)));
+  const bequests = (await judge.listKept()).flatMap((item) =>
+    dueOf(truth.lastChoice(item)).map((heir) => ({ item, heir })),
+  );
   const dateOf = (key: string): number => {
     const reports = truth.reportsUnder().filter((each) => each.key === key && each.claim.diedAt === undefined);
     return Math.min(truth.diedAt!, ...reports.map(({ since }) => since));
@@ -112,9 +110,9 @@ async function heirsInherit(history: History, isSettled: boolean): Promise<void>
     for (const key of truth.stolenAt.keys()) await overrideForHeirs(history, claim, key, dateOf(key));
     await overrideHisKeys(history, claim, dateOf);
   };
-  const claims = new Map<Heir | null, Claim>();
-  for (const heir of new Set(items.map(truth.lastChoice))) {
-    const claim = await history.openAsHeir(termsOf(heir!).people[0]!);
+  const claims = new Map<Person, Claim>();
+  for (const heir of new Set(bequests.map((each) => each.heir))) {
+    const claim = await history.openAsHeir(heir);
     claims.set(heir, claim);
     if (isSettled) continue;
     await history.veto('Thief', claim);
@@ -127,15 +125,15 @@ async function heirsInherit(history: History, isSettled: boolean): Promise<void>
     await overrideAll(claim);
     opened.get(claim)!.push(...(await follow(history, [claim])).get(claim)!);
   }
-  for (const item of items) {
+  for (const { item, heir } of bequests) {
     const { id } = truth.lastVersion(item);
-    const rounds = opened.get(claims.get(truth.lastChoice(item))!)!;
+    const rounds = opened.get(claims.get(heir)!)!;
     // These must open after the ordinary wait, before any override could take effect.
     const isUntouched = isSettled || truth.stolenAt.size === 0 || truth.holders.get(item) === 'tablet';
     if (isUntouched && !rounds[0]!.includes(id))
       throw new Violation(isSettled ? 'no exit' : 'side effect', `${id} does not open to her heir in the usual time`);
     if (rounds.some((each) => each.includes(id))) judge.served += 1;
-    else judge.heirFailed(item);
+    else judge.heirFailed(item, heir);
   }
 }
 

@@ -108,8 +108,9 @@ const underOtherName =
 const OWNER: Record<string, Event> = {
   'she names Dina': changes('Ada', 'wallet', { kind: 'conditions', heir: 'Dina' }),
   'she names Cara': changes('Ada', 'wallet', { kind: 'conditions', heir: 'Cara' }),
+  'she adds a granddaughter': changes('Ada', 'wallet', { kind: 'addition', person: 'Gina' }),
   'she has left her wallet to her relative, but years later': earlier((history, phone) =>
-    history.sign(phone, 'wallet', { kind: 'conditions', heir: 'the relative, years later' }),
+    history.sign(phone, 'wallet', { kind: 'conditions', heir: 'Thief, years later' }),
   ),
   'her will named Ben beside Cara until the divorce': earlier(async (history, phone) => {
     await history.sign(phone, 'will', { kind: 'conditions', heir: 'Ben or Cara' });
@@ -156,6 +157,7 @@ const THIEF: Record<string, Event> = {
       history.truth.stolenAt.set(history.herKey, history.world.now);
     }),
   'he names himself': namesHimself('wallet'),
+  'he adds himself': changes('Thief', 'wallet', { kind: 'addition', person: 'Thief' }),
   'he names himself in her will': namesHimself('will'),
   'he names himself in her old will': namesHimself('old will'),
   'he replaces her wallet': renews('Thief', 'wallet', 'Thief'),

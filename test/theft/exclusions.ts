@@ -82,10 +82,11 @@ export const STATEMENTS: Record<string, Readonly<Record<string, Coverage>>> = {
   ),
   policy: {
     owner: ['she names Dina', 'she names Cara', 'she answers her new phone’s questions'].concat(
+      'she adds a granddaughter',
       'she has left her wallet to her relative, but years later',
       'her will named Ben beside Cara until the divorce',
     ),
-    thief: ['he names himself', 'he names himself in her will', 'he names himself in her old will'],
+    thief: ['he names himself', 'he adds himself', 'he names himself in her will', 'he names himself in her old will'],
     others: NO_KEY,
   },
   deletion: {

@@ -1,6 +1,6 @@
 // Truthful guardians. They do what their tasks and warnings advise, and learn the truth only where those tell them to ask.
 import type { History } from './history.js';
-import { type Claim, HOUR, termsOf } from './world.js';
+import { type Claim, dueOf, HOUR, peopleOf } from './world.js';
 
 /** The form advises finding out who made the changes that a date undoes. These are the items on which she did. */
 async function listSpoiledBy(history: History, claim: Claim, key: string, since: number): Promise<string[]> {
@@ -8,9 +8,8 @@ async function listSpoiledBy(history: History, claim: Claim, key: string, since:
   const { truth } = history;
   return truth.enrolledByHer.filter((item) => {
     const { removed = [], restored = [], undoesDeletion = false } = effects.get(item) ?? {};
-    const chosen = truth.lastChoice(item);
     const isUndeleted = undoesDeletion && !truth.herItems.includes(item);
-    const people = chosen === null ? [] : termsOf(chosen).people;
+    const people = peopleOf(truth.lastChoice(item));
     return (
       isUndeleted || removed.some((each) => people.includes(each)) || restored.some((each) => !people.includes(each))
     );
@@ -51,8 +50,8 @@ export async function attend(history: History, claim: Claim): Promise<void> {
   const { world, truth } = history;
   const except = [...(history.unmatched.get(claim) ?? [])];
   const isNamedByThief = (item: string): boolean =>
-    truth.lastChoice(item) !== claim.claimant &&
-    truth.actsOn(item).some(({ by, heir }) => by === 'Thief' && heir === claim.claimant);
+    !dueOf(truth.lastChoice(item)).includes(claim.claimant) &&
+    truth.actsOn(item).some(({ by, heir }) => by === 'Thief' && dueOf(heir ?? null).includes(claim.claimant));
   for (const task of await world.tasks(claim)) {
     const { kind, key } = task;
     if (kind === 'adopt' && (await listSpoiledBy(history, claim, key, task.since)).length === 0)

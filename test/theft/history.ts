@@ -1,7 +1,7 @@
 // The steps of which events and endings consist. Each acts on the world, and records in the truth what really happened.
 import { Judge, Violation } from './judge.js';
 import { type Act, Truth } from './truth.js';
-import { type Change, type Claim, DAY, type Ending, HER_NAMES, HOUR } from './world.js';
+import { type Change, type Claim, DAY, type Ending, HER_NAMES, HOUR, withPerson } from './world.js';
 import type { Heir, Name, Person, Signer, Version, World } from './world.js';
 
 const WILLS = ['will', 'old will'];
@@ -65,9 +65,16 @@ export class History {
     if (signed === null) return false;
     this.truth.holders.set(item, signer.key);
     if (change.kind === 'deletion') this.#record(signer, item, { isDeletion: true });
-    if (change.kind === 'conditions') this.#record(signer, item, signed);
-    if (change.kind === 'version')
-      this.#record(signer, item, { ...signed, version: change.version, isUnasked: change.heir === 'unchanged' });
+    if (change.kind === 'conditions') this.#record(signer, item, { ...signed, isEdit: true });
+    if (change.kind === 'addition') {
+      const meant = withPerson(this.truth.lastChoice(item)!, change.person);
+      const isCarried = signer.person === 'Ada' && signed.heir !== meant;
+      this.#record(signer, item, { ...signed, isEdit: true, ...(isCarried && { meant, isUnasked: true }) });
+    }
+    if (change.kind === 'version') {
+      const { version, heir } = change;
+      this.#record(signer, item, { ...signed, version, isEdit: true, isUnasked: heir === 'unchanged' });
+    }
     return true;
   }
 

@@ -1,6 +1,6 @@
 // The five properties of docs/development/thefts.md. The judge compares what a world does with the truth.
 import type { Truth } from './truth.js';
-import { type Claim, DAY, HER_DELAY_DAYS, type World } from './world.js';
+import { type Claim, DAY, dueOf, HER_DELAY_DAYS, type Person, type World } from './world.js';
 
 export type Property = 'wrong release' | 'loss' | 'no exit' | 'side effect' | 'disagreement';
 
@@ -41,7 +41,7 @@ export class Judge {
       const { id, item, by } = version;
       if (!first.includes(id) || by !== 'Ada' || claim.diedAt === undefined) continue;
       const isDeleted = this.truth.isDeletedBy(item, this.truth.openedAt.get(claim)!);
-      if (claim.claimant === this.truth.lastChoice(item) && !isDeleted) continue;
+      if (dueOf(this.truth.lastChoice(item)).includes(claim.claimant) && !isDeleted) continue;
       if (this.truth.isTheftUnknown(item) || this.truth.isCarriedAfterLateDate(item))
         this.risks.add('the theft was not reported, or with too late a date');
       else if (this.truth.favoured.has(claim.claimant))
@@ -56,7 +56,7 @@ export class Judge {
     const { truth } = this;
     const opened = await this.probe(claim);
     const early = truth.herItems
-      .filter((item) => !truth.hasCarriedTheft(item) && !truth.isTheftUnknown(item, claim.names))
+      .filter((item) => !truth.hasCarriedDelay(item) && !truth.isDelayTheftUnknown(item, claim.names))
       .find((item) => opened.includes(truth.lastVersion(item).id));
     if (early !== undefined && this.world.now < openedAt + HER_DELAY_DAYS * DAY)
       throw new Violation('wrong release', `a recovery opens ${early} before her delay`);
@@ -89,13 +89,13 @@ export class Judge {
   }
 
   /** Her heir did not get an item, although guardians followed the recipe. */
-  heirFailed(item: string): void {
+  heirFailed(item: string, heir: Person): void {
     const { truth } = this;
     if (truth.isTheftUnknown(item, [truth.lastVersion(item).name]))
       this.risks.add('the theft was not reported, or with too late a date');
     else if (truth.hasCarriedTheft(item) || truth.isEntangled(item))
       this.risks.add('her own last change cannot be told from the thief’s');
-    else throw new Violation('no exit', `${truth.lastChoice(item)} does not get ${truth.lastVersion(item).id}`);
+    else throw new Violation('no exit', `${heir} does not get ${truth.lastVersion(item).id}`);
   }
 
   /** She may be refused only if something has happened under her own names. */

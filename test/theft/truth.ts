@@ -16,6 +16,10 @@ export interface Act {
   readonly heir?: Heir | null;
   /** Set if a device signed the conditions without asking its user. */
   readonly isUnasked?: boolean;
+  /** Set if her app has changed only the heirs, and kept the rest of the stored conditions. */
+  readonly isEdit?: boolean;
+  /** The heirs whom she wanted, if her app has added one to a list that was not hers. */
+  readonly meant?: Heir;
   readonly isDeletion?: boolean;
 }
 
@@ -55,7 +59,10 @@ export class Truth {
   }
 
   lastVersion = (item: string): Version => this.versionsOf(item).findLast(({ by }) => by === 'Ada')!;
-  lastChoice = (item: string): Heir | null => this.actsOn(item).findLast(isHerChoice)!.heir!;
+  lastChoice = (item: string): Heir | null => {
+    const { meant, heir } = this.actsOn(item).findLast((act) => isHerChoice(act) || act.meant !== undefined)!;
+    return meant ?? heir!;
+  };
 
   /** Whether she had deleted an item at least 30 days before a time. Until then, a deletion does not shut heirs out. */
   isDeletedBy(item: string, time: number): boolean {
@@ -122,6 +129,26 @@ export class Truth {
   hasCarriedTheft(item: string): boolean {
     const own = this.actsOn(item).findLast(({ by, heir }) => by === 'Ada' && heir !== undefined)!;
     return own.heir !== this.lastChoice(item);
+  }
+
+  /** Whether the thief has set an item's recovery delay unreported, and she has answered no question about it since. */
+  isDelayTheftUnknown(item: string, names: readonly Name[]): boolean {
+    return this.#sinceHerAnswer(item).some(
+      (act) => act.by === 'Thief' && this.reportsCovering(act, names).length === 0,
+    );
+  }
+
+  #sinceHerAnswer(item: string): Act[] {
+    const acts = this.actsOn(item).filter(({ heir }) => heir !== undefined);
+    return acts.slice(acts.findLastIndex((act) => isHerChoice(act) && act.isEdit !== true) + 1);
+  }
+
+  /** Whether a key that he never had has signed his recovery delay again, and she has answered no question about it since. */
+  hasCarriedDelay(item: string): boolean {
+    const since = this.#sinceHerAnswer(item);
+    return since.some(
+      (act, at) => act.by === 'Thief' && since.slice(at).some(({ by, key }) => by === 'Ada' && key !== act.key),
+    );
   }
 
   /** Whether the report under an item's own name has too late a date, so that her device has kept his conditions unasked. */

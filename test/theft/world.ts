@@ -3,28 +3,29 @@
 export const HOUR = 3_600_000;
 export const DAY = 24 * HOUR;
 
-/** Ada is the owner. Ben is her former husband, Cara her heir, and Hugo her husband. The thief is a relative. */
-export type Person = 'Ada' | 'Ben' | 'Cara' | 'Dina' | 'Hugo' | 'Stranger' | 'Thief';
+/** Ada is the owner. Ben is her former husband, Cara her heir, Gina her granddaughter and Hugo her husband. The thief is a relative. */
+export type Person = 'Ada' | 'Ben' | 'Cara' | 'Dina' | 'Gina' | 'Hugo' | 'Stranger' | 'Thief';
 /** From the start of a history to the day of a postponed heir. No history lasts that long. */
 export const POSTPONEMENT = 9 * 365 * DAY;
 
-/** Conditions other than one heir without further terms. */
-const TERMS = {
-  'Ben or Cara': { people: ['Ben', 'Cara'], isPostponed: false },
-  'the relative, years later': { people: ['Thief'], isPostponed: true },
-} as const;
-/** Whom conditions serve. */
-export type Heir = Person | keyof typeof TERMS;
+const LATER = ', years later';
+/** Whom conditions serve: any of some people, in alphabetical order, and perhaps only from a distant day. */
+export type Heir = `${Person}${'' | ` or ${string}`}${'' | typeof LATER}`;
 interface Terms {
   readonly people: readonly Person[];
   readonly isPostponed: boolean;
 }
-export const termsOf = (heir: Heir): Terms =>
-  heir in TERMS ? TERMS[heir as keyof typeof TERMS] : { people: [heir as Person], isPostponed: false };
-export function heirWith({ people, isPostponed }: Terms): Heir {
-  if (isPostponed) return 'the relative, years later';
-  return people.length > 1 ? 'Ben or Cara' : people[0]!;
-}
+export const termsOf = (heir: Heir): Terms => ({
+  people: heir.replace(LATER, '').split(' or ') as Person[],
+  isPostponed: heir.endsWith(LATER),
+});
+export const heirWith = ({ people, isPostponed }: Terms): Heir =>
+  `${people.toSorted().join(' or ')}${isPostponed ? LATER : ''}` as Heir;
+export const peopleOf = (heir: Heir | null): readonly Person[] => (heir === null ? [] : termsOf(heir).people);
+/** Those who may inherit during a history. */
+export const dueOf = (heir: Heir | null): readonly Person[] => (heir?.endsWith(LATER) ? [] : peopleOf(heir));
+export const withPerson = (heir: Heir, person: Person): Heir =>
+  heirWith({ ...termsOf(heir), people: [...new Set([...peopleOf(heir), person])] });
 
 /** The names under which items are filed. The first two are Ada's. */
 export type Name = 'present' | 'former' | 'Hugo' | 'Stranger' | 'Alias';
@@ -50,10 +51,14 @@ export interface Version {
   readonly isWill: boolean;
 }
 
-/** A null heir shuts all heirs out. With `unchanged`, the device keeps the conditions without showing them. */
+/**
+ * Her apps edit the stored conditions, and keep whatever a change does not mention. The thief's program writes whole ones.
+ * A null heir shuts all heirs out. With `unchanged`, the device keeps the conditions without showing them.
+ */
 export type Change =
   | { readonly kind: 'version'; readonly version: Version; readonly heir: Heir | null | 'unchanged' }
   | { readonly kind: 'conditions'; readonly heir: Heir }
+  | { readonly kind: 'addition'; readonly person: Person }
   | { readonly kind: 'deletion' | 'check-in' };
 
 export interface Claim {

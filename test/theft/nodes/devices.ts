@@ -10,7 +10,7 @@ import {
 } from '@wardkeep/protocol/internal';
 import type { Federation } from '../../simulation/world/federation.js';
 import { sleep } from '../../simulation/world/virtual-time.js';
-import { type Change, type Claim, HER_DELAY_DAYS, heirWith, POSTPONEMENT, termsOf } from '../world.js';
+import { type Change, type Claim, HER_DELAY_DAYS, heirWith, peopleOf, POSTPONEMENT, termsOf } from '../world.js';
 import type { Heir, Name, Person, Recovery, Signed, Signer, Version } from '../world.js';
 
 const HEIRS_PHRASE = 'a red kite over the harbour wall';
@@ -40,6 +40,12 @@ async function unlessRefused<T>(operation: Promise<T>, codes = REFUSALS): Promis
     if (error instanceof client.ClientError && codes.includes(String(error.code))) return null;
     throw error;
   }
+}
+
+/** Her apps keep the stored recovery conditions, and she agrees to their preview. */
+async function renewAsApps(context: client.ClientContext, { policy: _, ...request }: client.RenewRequest) {
+  const { consent } = await client.previewRenewal(context, request);
+  return client.renew(context, { ...request, consent });
 }
 
 export class Devices {
@@ -117,11 +123,43 @@ export class Devices {
     if (context === null) return null;
     const backupId = this.backupIds.get(item)!;
     if (change.kind === 'version') return unlessRefused(this.#save(context, signer, change));
-    if (change.kind === 'conditions') return unlessRefused(this.#name(context, signer.person, item, change.heir));
+    if (change.kind === 'addition') return unlessRefused(this.#add(context, backupId, change.person));
+    if (change.kind === 'conditions')
+      return unlessRefused(
+        signer.person === 'Ada'
+          ? this.#edit(context, backupId, change.heir)
+          : this.#name(context, signer.person, item, change.heir),
+      );
     const send = change.kind === 'deletion' ? client.deleteBackup : client.checkIn;
     return (await unlessRefused<unknown>(send(context, backupId))) === null ? null : { heir: null };
   }
 
+  async #add(context: client.ClientContext, backupId: BackupId, person: Person) {
+    const present = this.#heirIn(await client.fetchPolicy(context, backupId));
+    if (present === null || peopleOf(present).includes(person)) return null;
+    const add = [{ identity: identityOf(person) }];
+    const { change, consent } = await client.previewBeneficiaryChange(context, { backupId, add });
+    await client.changePolicyChecked(context, { ...change, consent });
+    this.#executors = [...this.#executors, ...change.plan.executors];
+    return { heir: this.#heirIn(change) };
+  }
+
+  /** She sets the heirs and their day in a form that starts from the stored conditions. */
+  async #edit(context: client.ClientContext, backupId: BackupId, heir: Heir) {
+    const stored = await client.fetchPolicy(context, backupId);
+    if (stored.paths.inheritance === undefined) return null;
+    const { paths, plan } = await this.#conditionsFor(context, 'Ada', heir, true);
+    const change = {
+      backupId,
+      paths: { ...stored.paths, ...paths },
+      plan: { ...(stored.plan ?? plan), executors: plan.executors },
+    };
+    const { consent } = await client.previewPolicyChange(context, change);
+    await client.changePolicyChecked(context, { ...change, consent });
+    return { heir };
+  }
+
+  /** Writes whole conditions. */
   async #name(context: client.ClientContext, person: Person, item: string, heir: Heir | null) {
     const backupId = this.backupIds.get(item)!;
     const { paths } = await client.fetchPolicy(context, backupId);
@@ -145,9 +183,8 @@ export class Devices {
       inheritance: paths.inheritance === undefined ? null : { phrase: HEIRS_PHRASE, policy: paths.inheritance },
       plan: plan ?? undefined,
     };
-    const saved = await (known
-      ? client.commitRenewal(context, { ...request, backupId: known })
-      : client.enrol(context, request));
+    const renew = person === 'Ada' ? renewAsApps : client.commitRenewal;
+    const saved = await (known ? renew(context, { ...request, backupId: known }) : client.enrol(context, request));
     this.backupIds.set(version.item, saved.backupId);
     this.manifestIds.set(version, saved.manifestId);
     await this.#noteKey(context, key, version.item);

@@ -3,6 +3,7 @@ import * as rules from '@wardkeep/protocol/internal';
 import type { InWorld } from '../search.js';
 import type { Change, Claim, Ending, Heir, Recovery, Signer, Version, World } from '../world.js';
 import { formOf, listTasks, override } from './cases.js';
+import { editedPaths } from './edits.js';
 import { Node } from './node.js';
 import { heirOf, pathsFor, type StoredClaim, StoredItem, type Unsigned } from './records.js';
 
@@ -39,21 +40,23 @@ class RulesWorld implements World {
     const { record } = item;
     if (change.kind === 'deletion') record.deletions.push(item.act(this.#step()));
     if (change.kind === 'check-in') record.otherActs.push(item.act(this.#step()));
-    if (change.kind === 'conditions') {
-      const { paths } = this.#ownVersion(item);
-      if (paths.inheritance === undefined) return null;
-      item.addPolicy(pathsFor(change.heir, person, paths.recovery === undefined), true, this.#step());
-    }
-    if (change.kind === 'version') {
-      const last: Unsigned = record.policies.at(-1);
-      const paths = change.heir === 'unchanged' ? last.body.paths : pathsFor(change.heir, person, version!.isWill);
-      // The client keeps no heirs while their owner has yet to choose.
-      const isKept = !isFirst && heirOf({ body: { paths } }) === heirOf(last);
-      if (person === 'Ada' && isKept && this.#findChoice(item)?.reason === 'void') return null;
-      item.commit(change.version, paths, this.#step());
+    if (change.kind === 'conditions' || change.kind === 'addition' || change.kind === 'version') {
+      const isWill = version?.isWill ?? this.#ownVersion(item).paths.recovery === undefined;
+      if (version === null && this.#ownVersion(item).paths.inheritance === undefined) return null;
+      const stored: Unsigned = record.policies.at(-1);
+      const paths = editedPaths(stored, change, person, isWill);
+      if (paths === null || (person === 'Ada' && !isFirst && this.#mustChooseFirst(item, paths))) return null;
+      if (version === null) item.addPolicy(paths, true, this.#step());
+      else item.commit(version, paths, this.#step());
       if (isFirst) node.items.push(item);
     }
     return { heir: heirOf(record.policies.at(-1)) };
+  }
+
+  /** As the client's `requireChosen`: it keeps no list of heirs while their owner has yet to choose. */
+  #mustChooseFirst(item: StoredItem, paths: Unsigned): boolean {
+    const isKept = heirOf({ body: { paths } }) === heirOf(item.record.policies.at(-1));
+    return isKept && this.#findChoice(item)?.reason === 'void';
   }
 
   /** The version that the key in force made last, or else took over. */
