@@ -212,6 +212,8 @@ export function sampleStatements(
     }),
     'check-in': signAsOwner(federation, owner, 'check-in', { backupId, nonce: bytes(32) }),
     deletion: signAsOwner(federation, owner, 'deletion', { backupId, nonce: bytes(32) }),
+    'erasure-request': signAsOwner(federation, owner, 'erasure-request', { backupId, upToVersion: 1 }),
+    erasure: signAsGuardian(federation, one, 'erasure', { backupId, manifestIds: [manifest.id], closedBy: policy.id }),
     claim,
     admission: signAsGuardian(federation, one, 'admission', { claimId: claim.id }),
     evidence: signAsClaimant(federation, [session], 'evidence', {

@@ -2,6 +2,7 @@
 import type { BodyOf, RequestOf, ResponseOf } from '@wardkeep/protocol/internal';
 import { ADMIN_CASES_API } from './admin-cases.js';
 import { ADMIN_COPY_EVIDENCE_API } from './admin-copy-evidence.js';
+import { ADMIN_ERASURES_API } from './admin-erasures.js';
 import { ADMIN_FEDERATION_API } from './admin-federation.js';
 import { ADMIN_NODE_API } from './admin-node.js';
 import { ADMIN_NOTIFICATIONS_API } from './admin-notifications.js';
@@ -18,6 +19,7 @@ export type AdminApi = typeof ADMIN_SETUP_API &
   typeof ADMIN_FEDERATION_API &
   typeof ADMIN_RESHARES_API &
   typeof ADMIN_CASES_API &
+  typeof ADMIN_ERASURES_API &
   typeof ADMIN_COPY_EVIDENCE_API &
   typeof ADMIN_NOTIFICATIONS_API &
   typeof ADMIN_SHARE_FILES_API;
@@ -30,6 +32,7 @@ export const ADMIN_API: AdminApi = {
   ...ADMIN_FEDERATION_API,
   ...ADMIN_RESHARES_API,
   ...ADMIN_CASES_API,
+  ...ADMIN_ERASURES_API,
   ...ADMIN_COPY_EVIDENCE_API,
   ...ADMIN_NOTIFICATIONS_API,
   ...ADMIN_SHARE_FILES_API,

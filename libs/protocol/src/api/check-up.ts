@@ -86,6 +86,23 @@ export const checkUpResponse = z.object({
     .array(z.object({ manifestId: statementIdField, from: timestampField }))
     .max(64)
     .optional(),
+  /** Backups with replaced or deleted versions that this node still holds. Absent if there are none. */
+  closed: z
+    .array(
+      z.object({
+        backupId: base64urlOf(16),
+        /** The number of closed versions. */
+        count: z.int().min(1),
+        /** The highest of them, for an `erasure-request`. */
+        upToVersion: z.int().min(1),
+        /** When this key last asked to erase any of them; null if it has not. */
+        requestedAt: timestampField.nullable(),
+        /** The guardians who have signed for the oldest of them. With q, only a claim, a dispute or missing copies keep it. */
+        signatures: z.int().min(0),
+      }),
+    )
+    .max(64)
+    .optional(),
   /** Backups on which this key is overridden, each with the time from which that takes effect. Absent if there are none. */
   overridden: z
     .array(z.object({ backupId: base64urlOf(16), from: timestampField }))

@@ -9,6 +9,17 @@ import { retirementDueAt } from './owner/version-rules.js';
 import { restartNoticeEnd } from './status/restarts.js';
 
 /**
+ * What keeps a closed version although guardians have signed:
+ * - `claim`: a claim on one of the item's names is open;
+ * - `dispute`: the item is disputed, or a key that was reported stolen holds it;
+ * - `restore`: this node's records may be incomplete;
+ * - `evidence`: later guardians need the version to know of a report, or of who took the item over;
+ * - `copies`: fewer than t guardians, or t counted copies, hold the version that replaced it.
+ */
+export const ERASURE_OBSTACLES = ['claim', 'dispute', 'restore', 'evidence', 'copies'] as const;
+export type ErasureObstacle = (typeof ERASURE_OBSTACLES)[number];
+
+/**
  * When the retention of a replaced or deleted version ends; null for any other. Only the owner key in force counts,
  * because a former one may have been stolen (promise 6).
  */

@@ -52,6 +52,8 @@ export const STATEMENT_SCHEMAS = Object.freeze({
   health: backups.health,
   'check-in': backups.checkIn,
   deletion: backups.deletion,
+  'erasure-request': backups.erasureRequest,
+  erasure: backups.erasure,
   claim: claims.claim,
   admission: claims.admission,
   evidence: claims.evidence,
