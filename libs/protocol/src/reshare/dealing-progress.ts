@@ -66,6 +66,21 @@ export function dealingProgress(record: DealingFacts, now: number): DealingProgr
   return { open, failed: [...failed.keys()], retry: undealt.filter(isDealable), leftBehind, absent };
 }
 
+/** The silent guardians of a backup who stay in office. They are expected back, with their shares. */
+export const awaitedFor = ({ proposal }: Pick<DealingFacts, 'proposal'>, { silent }: UndealtBackup): GuardianIndex[] =>
+  silent.filter((index) => proposal.successor.guardians.some((guardian) => guardian.index === index));
+
+/**
+ * Whether a backup is lost whatever the staying guardians do. No other may be left behind, even with consent (promise 6).
+ * Otherwise a guardian who is away for a weekend, and another who says that it lacks its share, would end a backup. So would a
+ * coordinator who lists one without ever announcing it.
+ */
+export function isBeyondSaving(record: Pick<DealingFacts, 'membership' | 'proposal'>, backup: UndealtBackup): boolean {
+  const { guardians, recoverThreshold } = record.membership.size;
+  const gone = backup.lacking.length + backup.silent.length - awaitedFor(record, backup).length;
+  return guardians - gone < recoverThreshold;
+}
+
 /** A guardian that has responded to no batch is absent if it was declared lost, or once any batch has timed out. */
 function isAbsent(record: DealingFacts, batches: readonly BatchRecord[], index: GuardianIndex, now: number): boolean {
   if (batches.some((batch) => batch.hasHeardOf(index))) return false;

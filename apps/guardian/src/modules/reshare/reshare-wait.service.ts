@@ -1,5 +1,7 @@
 import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import {
+  awaitedFor,
+  isBeyondSaving,
   MAX_LEFT_BEHIND,
   parseGuardianIndex,
   type ReshareRecord,
@@ -61,8 +63,11 @@ export class ReshareWaitService implements OnApplicationBootstrap {
   }
 
   async #findBeforeFreeze(record: ReshareRecord): Promise<ReshareWait | null> {
-    if ((await this.operatorConsent.listLeftBehind(record)).length > MAX_LEFT_BEHIND)
-      return { what: 'too-many-left-behind', guardians: [], until: null };
+    const undealt = await this.operatorConsent.listLeftBehind(record);
+    const awaited = undealt.flatMap((each) => (isBeyondSaving(record, each) ? [] : awaitedFor(record, each)));
+    if (awaited.length > 0)
+      return { what: 'dealings', guardians: [...new Set(awaited)].toSorted((a, b) => a - b), until: null };
+    if (undealt.length > MAX_LEFT_BEHIND) return { what: 'too-many-left-behind', guardians: [], until: null };
     const self = this.federation.findSelf(record.membership.current);
     const isAsked = self !== null && (await this.operatorConsent.findQuestion(record, false)) !== null;
     const guardians = isAsked ? [parseGuardianIndex(self.index)] : this.consents.pendingIn(record);

@@ -84,6 +84,31 @@ describeOnBothEngines('when the old epoch of five guardians is due for erasure',
     expect(await Promise.all(allowed)).toEqual([true, false, false]);
   });
 
+  it('gives up no backup that a silent guardian who stays may hold, even with consent', async () => {
+    const record = lackingOf(['a']);
+    const [batch] = record.batches.values();
+    await questions.allow('moving', record, (await questions.findQuestion(record, false))!);
+    // Two lack it, two have dealt, and the fifth is silent.
+    batch!.lacking.delete(3 as never);
+    for (const dealer of [3, 4]) batch!.dealings.set(String(dealer) as never, { id: dealer, dealer } as never);
+    clock.time += WEEK;
+    const withoutFifth = { ...record.proposal, successor: { guardians: agreed.guardians.slice(0, 4) } };
+
+    expect(await questions.findQuestion(record, false)).toBeNull();
+    expect(await questions.mayFreeze(record, agreed)).toBe(false);
+    expect(await questions.mayFreeze({ ...record, proposal: withoutFifth } as never, agreed)).toBe(true);
+  });
+
+  it('offers no vote for a course that lists a backup which its coordinator never announced', async () => {
+    const choiceFor = (leftBehind: string[]) => {
+      const prepared = new Map([[1, { courseId: 'course', root: 'root' }]]);
+      const courses = new Map([['course', { leftBehind }]]);
+      return questions.choiceOf({ ...lackingOf(['a']), prepared, courses, preparedFor: () => ALL } as never, agreed);
+    };
+    expect(await choiceFor(['a'])).toMatchObject({ question: { leftBehind: 1 } });
+    expect(await choiceFor(['a', 'b'])).toBeNull();
+  });
+
   it('neither asks nor freezes when more backups are lost than a commit plan can list', async () => {
     const names = Array.from({ length: 201 }, (_, at) => String(at));
     expect(await questions.findQuestion(lackingOf(names.slice(1)), false)).toMatchObject({ leftBehind: 200 });

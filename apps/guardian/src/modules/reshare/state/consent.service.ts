@@ -5,6 +5,7 @@ import {
   consentCovers,
   type CourseRecord,
   dealingProgress,
+  isBeyondSaving,
   MAX_LEFT_BEHIND,
   mayEraseOldEpoch,
   type OperatorConsent,
@@ -28,6 +29,8 @@ interface Question {
   /** Present if any are left behind. */
   readonly backups?: readonly LeftBehindBackup[];
 }
+
+type DescribedBackup = UndealtBackup & Pick<LeftBehindBackup, 'backupId' | 'version'>;
 
 /** Consent covers either the epoch transition or the erasure of the old epoch. */
 type ConsentScope = 'moving' | 'erasing';
@@ -81,11 +84,11 @@ export class ConsentService {
     const { missing } = shortfallOf(record);
     const backups = await this.listLeftBehind(record);
     const isPossible = size.guardians - missing.length >= size.minReceipts && backups.length <= MAX_LEFT_BEHIND;
-    return isPossible ? questionOf(missing, backups) : null;
+    return isPossible && backups.every((each) => isBeyondSaving(record, each)) ? questionOf(missing, backups) : null;
   }
 
   /** The backups that the dealings so far cannot transfer; at most one more than a course can name. */
-  listLeftBehind(record: ReshareRecord): Promise<LeftBehindBackup[]> {
+  listLeftBehind(record: ReshareRecord): Promise<DescribedBackup[]> {
     return this.#describe(dealingProgress(record, this.clock.now()).leftBehind);
   }
 
@@ -96,8 +99,8 @@ export class ConsentService {
   }
 
   /** Skips versions that this node has erased since they were announced: their owners replaced or deleted them. */
-  async #describe(undealt: readonly UndealtBackup[]): Promise<LeftBehindBackup[]> {
-    const backups: LeftBehindBackup[] = [];
+  async #describe(undealt: readonly UndealtBackup[]): Promise<DescribedBackup[]> {
+    const backups: DescribedBackup[] = [];
     for (const each of undealt) {
       const row = await this.backups.find(this.db, each.manifestId);
       if (row === null || isLive(row))
@@ -107,7 +110,7 @@ export class ConsentService {
     return backups;
   }
 
-  /** @returns The outcome that enough new guardians have prepared; null until there is one. */
+  /** @returns The outcome that enough new guardians have prepared; null until there is one, or if it gives up a backup that can be saved. */
   async choiceOf(record: ReshareRecord, agreed: SealedConfig): Promise<Choice | null> {
     const [ready] = [...record.prepared.values()]
       .map(({ courseId, root }) => ({ courseId, root, by: record.preparedFor(courseId, root) }))
@@ -116,6 +119,7 @@ export class ConsentService {
     if (ready === undefined || course === undefined || ready.by.length < agreed.size.minReceipts) return null;
     const missing = absentGuardians(agreed, new Set(ready.by));
     const backups = await this.#describe(causesOf(record, course));
+    if (!backups.every((each) => isBeyondSaving(record, each))) return null;
     const question = await this.#unlessAllowed('moving', record, questionOf(missing, backups));
     return { course, root: ready.root, question };
   }
