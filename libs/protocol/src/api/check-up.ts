@@ -19,7 +19,7 @@ export const MAX_KEY_NAMES = 64;
 /** POST /v1/owner/check-up */
 export const checkUpBody = z.object({
   request: envelopeTextField,
-  /** Has no effect on this release. A 0.19.2 node omits suite 2 versions without it, so it goes when the floor rises. */
+  /** Has no effect on this release. A 0.19.2 node omits suite 2 versions without it, and a veto must not be missed while guardians upgrade. */
   withSuite2: z.literal(true).optional(),
   /** Backups that an earlier response omitted, for `takeOvers`. */
   missing: z.array(base64urlOf(16)).max(MAX_MISSING_BACKUPS).optional(),

@@ -29,6 +29,15 @@ export function unlockOf(statement: GuardianStatement<'unlock'>): Unlock {
 }
 
 /**
+ * All claims share a path's counter. If they shared added guesses too, an heir who had spent the first ten to shut his sister
+ * out could spend those that guardians add for her, up to the maximum, and nobody could open the backup again (promise 7).
+ *
+ * @param claimId - null to keep only the unlocks that serve every claim
+ */
+export const isUnlockFor = ({ statement: { body } }: Unlock, claimId: string | null): boolean =>
+  body.claimId === undefined || body.claimId === claimId;
+
+/**
  * Returns a path's guess limit: the q-th highest limit signed by distinct guardians of one config, or the backup's own
  * limit if that is higher. Limits are absolute, so replaying an unlock grants nothing.
  *

@@ -21,6 +21,8 @@ export const unlock = defineStatement('unlock', 'guardian', {
   path: pathField,
   /** The new total number of guesses. */
   limit: z.int().min(1).max(LIMITS.guessLimitMaximum),
+  /** The only claim that gets the added guesses. A stored unlock without it serves every claim. */
+  claimId: statementIdField.optional(),
 });
 
 const attemptShape = {

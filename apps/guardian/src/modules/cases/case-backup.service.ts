@@ -57,7 +57,7 @@ export class CaseBackupService {
     const { row, on, state } = backup;
     const { membership } = snapshot;
     const { manifest_id: manifestId, backup_id: backupId } = row;
-    const counter = await this.counters.readOf(this.db, backup);
+    const counter = await this.counters.readOf(this.db, snapshot.claim.claim_id, backup);
     const held = await this.parts.find(this.db, manifestId, on, membership.current.epoch);
     // Correct guesses do not count against the limit, here or in an unlock. Failures on other claimable versions do.
     const spent = counter.last - counter.successes + counter.elsewhere;

@@ -100,9 +100,9 @@ export class CaseProgressService {
   private async guessesOf(backup: BackupSnapshot, snapshot: ClaimSnapshot): Promise<BackupFacts['guesses']> {
     const { claim, membership, state } = snapshot;
     if (state.approvedAt === null) return null;
-    const { limit, last, successes, elsewhere } = await this.counters.readOf(this.db, backup);
-    // Unlocks name no claim. One that got no quorum under an earlier claim asks nothing of this one.
-    const unlocks = (await this.records.unlocksOf([backup.row.manifest_id]))
+    const { limit, last, successes, elsewhere } = await this.counters.readOf(this.db, claim.claim_id, backup);
+    // An unlock that names no claim, and got no quorum under an earlier one, asks nothing of this one.
+    const unlocks = (await this.records.unlocksOf(claim.claim_id, [backup.row.manifest_id]))
       .filter((row) => row.received_at >= claim.opened_at)
       .map((row) => unlockOf(acceptedOf(row, 'unlock')))
       .filter(({ by, path }) => path === backup.on && membership.countsNow(by));

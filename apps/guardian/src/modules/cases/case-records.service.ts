@@ -1,9 +1,10 @@
 import { Injectable } from '@nestjs/common';
 import type { CaseView } from '@wardkeep/operator';
-import { parseEnvelopeOf } from '@wardkeep/protocol/internal';
+import { isUnlockFor, parseEnvelopeOf, unlockOf } from '@wardkeep/protocol/internal';
 import { Database } from '../../platform/database/index.js';
 import type { ClaimRow } from '../claims/claim.repository.js';
 import { EvidenceRepository } from '../claims/evidence/evidence.repository.js';
+import { acceptedOf } from '../statements/accepted-statements.js';
 import { EquivocationRepository } from '../statements/equivocation.repository.js';
 import { StatementRepository, type StatementRow } from '../statements/statement.repository.js';
 
@@ -24,10 +25,11 @@ export class CaseRecordsService {
     return this.statements.list(this.db, { claim_id: claimId }, undefined, { limit: MAX_ENTRIES });
   }
 
-  /** Lists the unlocks of these versions in order of arrival. */
-  async unlocksOf(manifestIds: readonly string[]): Promise<StatementRow[]> {
+  /** Lists the unlocks of these versions that serve a claim, in order of arrival. */
+  async unlocksOf(claimId: string, manifestIds: readonly string[]): Promise<StatementRow[]> {
     if (manifestIds.length === 0) return [];
-    return this.statements.list(this.db, { manifest_id: manifestIds }, 'unlock', { limit: MAX_ENTRIES });
+    const rows = await this.statements.list(this.db, { manifest_id: manifestIds }, 'unlock', { limit: MAX_ENTRIES });
+    return rows.filter((row) => isUnlockFor(unlockOf(acceptedOf(row, 'unlock')), claimId));
   }
 
   async equivocationsOn(claimId: string): Promise<CaseView['equivocations']> {

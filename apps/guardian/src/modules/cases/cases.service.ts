@@ -90,8 +90,12 @@ export class CasesService {
     const details = await this.identities.findDetails(claim);
     const identity = this.identityViewOf(details);
     const others = claim.lookup_tag === null ? [] : await this.claims.listByLookupTag(this.db, claim.lookup_tag);
-    const unlocks = await this.records.unlocksOf(snapshot.backups.map(({ row }) => row.manifest_id));
-    const timeline = [...(await this.records.timelineOf(claimId)), ...unlocks].map(entryOf);
+    const unlocks = await this.records.unlocksOf(
+      claimId,
+      snapshot.backups.map(({ row }) => row.manifest_id),
+    );
+    const forEveryClaim = unlocks.filter((row) => row.claim_id === null);
+    const timeline = [...(await this.records.timelineOf(claimId)), ...forEveryClaim].map(entryOf);
     const objections = await this.dismissals.list(snapshot.facts, this.tasks.findOwnIndex(membership));
     const notes = await this.notes.list(claimId);
     const people = await this.heirs.openPeople(snapshot);

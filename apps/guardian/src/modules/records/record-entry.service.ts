@@ -158,7 +158,7 @@ export class RecordEntryService {
     const { body } = statement;
     const { subject, membership } = context;
     const { claimId, backupId } = refsOf(statement);
-    // An unlock names only a version, which is checked when it is stored.
+    // An unlock names no backup but a version, which is checked when it is stored.
     if ((subject.kind === 'claim' ? claimId : backupId) !== subject.id && body.type !== 'unlock')
       throw new ProtocolError('WRONG_SUBJECT', `${body.type} belongs to another record`);
     if (known.has(statement.id)) return { ...entry, attachments: null, basis: 'known' };

@@ -46,7 +46,7 @@ export class ClaimedItemsService {
     );
     const contents = await this.commitments.find(this.db, row, on, membership);
     if (contents === null) return [];
-    const counter = await this.counters.readOf(this.db, backup);
+    const counter = await this.counters.readOf(this.db, claim.claim_id, backup);
     return [
       {
         manifest: row.manifest,

@@ -52,6 +52,6 @@ export class AttemptCheckService {
     const { backup } = await this.gate.decide(tx, attempt, attempt.configId);
     if (attempt.path !== backup.on)
       throw attemptProblem('ALPHA_MISMATCH', 'the attempt and the claim are for different paths');
-    return { backup, counter: await this.counters.readOf(tx, backup) };
+    return { backup, counter: await this.counters.readOf(tx, attempt.claimId, backup) };
   }
 }

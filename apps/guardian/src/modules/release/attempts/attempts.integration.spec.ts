@@ -136,6 +136,21 @@ describeOnBothEngines('when guesses are counted', (databases) => {
       expect(view.backups[0]?.guesses).toEqual({ spent: 12, limit: 12, left: 0 });
     });
 
+    it('keeps the guesses that guardians add for one claim from every other', async () => {
+      await node.approve(built.claim.id);
+      await ask(attempt(10));
+      const unlockFor = async (claimId: string) => {
+        const fields = { manifestId: sealed.manifest.id, path: 'recovery', limit: 15, claimId };
+        for (const index of node.others) await node.takeAs(index, 'unlock', fields);
+      };
+      await unlockFor(sealed.policy.id);
+      expect(await codeOf(() => ask(attempt(11)))).toBe('PATH_LOCKED');
+      expect((await node.cases.get(built.claim.id)).unlocks).toEqual([]);
+      await unlockFor(built.claim.id);
+      expect(await codeOf(() => ask(attempt(11)))).toBe('ok');
+      expect((await node.counters.read(node.db, sealed.manifest.id, 'recovery', 10)).limit).toBe(10);
+    });
+
     it('rejects an unlock of an unknown backup, and never uses a limit below the header’s', async () => {
       const { id } = sealed.manifest;
       const unlock = (manifestId: string, path = 'recovery') =>

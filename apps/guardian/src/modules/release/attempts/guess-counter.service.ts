@@ -1,12 +1,13 @@
 // How guesses are counted (docs/protocol/release.md). Each path of a backup version has one counter, shared by all
 // claims and epochs. It advances when this guardian signs a ticket (`TicketService`) or sees a quorum of tickets
 // (`TicketHandler`, `EvaluationService`), and never decreases. A guess that a release request proves correct does not
-// count against the limit. Unlocks raise the limit.
+// count against the limit. Unlocks raise the limit for one claim.
 import { Injectable } from '@nestjs/common';
 import {
   findProvenTicket,
   guessLimitOf,
   isSameAttempt,
+  isUnlockFor,
   limitInForce,
   parseEnvelopeOf,
   ticketOf,
@@ -63,12 +64,14 @@ export class GuessCounterService {
     return { ...row, limit: Math.max(row.limit, guessLimit), successes, elsewhere };
   }
 
-  /** Reads a claimed backup's counter, with failures on its other claimable versions and the claim's own cap. */
-  async readOf(reader: Reads, { row, on, path, alongside, guessCap }: BackupSnapshot): Promise<StoredCounter> {
-    const { manifest_id: manifestId } = row;
-    const counter = await this.read(reader, manifestId, on, guessLimitOf(path), alongside);
-    if (guessCap === null) return counter;
-    return { ...counter, limit: await this.limitOf(reader, manifestId, on, Math.min(guessLimitOf(path), guessCap)) };
+  /** Reads a claimed backup's counter, with failures on its other claimable versions, and the claim's own cap and unlocks. */
+  async readOf(reader: Reads, claimId: string, backup: BackupSnapshot): Promise<StoredCounter> {
+    const { row, on, path, alongside, guessCap } = backup;
+    const [counter, limit] = await together([
+      this.read(reader, row.manifest_id, on, guessLimitOf(path), alongside),
+      this.limitOf(reader, row.manifest_id, on, Math.min(guessLimitOf(path), guessCap ?? Infinity), claimId),
+    ]);
+    return { ...counter, limit: guessCap === null ? Math.max(counter.limit, limit) : limit };
   }
 
   /** Counts the attempt numbers of a version that this guardian has ticketed for a claim, across all epochs. */
@@ -85,7 +88,7 @@ export class GuessCounterService {
     return header === null ? 0 : guessLimitOf(header);
   }
 
-  /** Recomputes the limit from the manifest and the known unlocks, and raises the stored limit to it. */
+  /** Recomputes the limit from the manifest and the unlocks that serve every claim, and raises the stored limit to it. */
   async raiseLimit(tx: Tx, manifestId: string, path: Path, guessLimit: number): Promise<void> {
     await this.attempts.raiseLimit(tx, manifestId, path, await this.limitOf(tx, manifestId, path, guessLimit));
   }
@@ -137,9 +140,15 @@ export class GuessCounterService {
     return failures;
   }
 
-  private async limitOf(reader: Reads, manifestId: string, path: Path, guessLimit: number): Promise<number> {
+  private async limitOf(
+    reader: Reads,
+    manifestId: string,
+    path: Path,
+    guessLimit: number,
+    claimId: string | null = null,
+  ): Promise<number> {
     const found = await this.statements.accepted(reader, 'unlock', { manifest_id: manifestId });
-    const unlocks = found.map(unlockOf).filter((unlock) => unlock.path === path);
+    const unlocks = found.map(unlockOf).filter((unlock) => unlock.path === path && isUnlockFor(unlock, claimId));
     return limitInForce(guessLimit, unlocks, await this.federation.current());
   }
 }
