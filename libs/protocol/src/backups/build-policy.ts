@@ -15,6 +15,8 @@ export interface PolicyToSign {
   readonly paths: Body<'policy'>['paths'];
   /** Omit it to give guardians no contact details or instructions. */
   readonly plan?: Plan | undefined;
+  /** Set only if the owner was asked which conditions are hers. */
+  readonly isChoice?: boolean | undefined;
 }
 
 /** The default inheritance policy: anyone with the phrase may claim, under the federation's own rules. */
@@ -55,7 +57,7 @@ interface PolicyInput {
  */
 export async function buildPolicy(input: PolicyInput, rng: Rng): Promise<BuiltPolicy> {
   const { membership, ownerKey, backupId, issuedAt } = input;
-  const { number, paths, plan } = input.policy;
+  const { number, paths, plan, isChoice } = input.policy;
   const { current: config } = membership;
   const key = publicKeyText(ownerKey);
   const planKey = planKeyOf(ownerKey, backupId, input.suite);
@@ -72,6 +74,7 @@ export async function buildPolicy(input: PolicyInput, rng: Rng): Promise<BuiltPo
         ...commonFields(config, 'owner', ownerKey, issuedAt),
         backupId,
         number,
+        ...(isChoice === true && { isChoice }),
         paths,
         plan: sealed.plan,
         parcelDigests: sealed.parcelDigests,

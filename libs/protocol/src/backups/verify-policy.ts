@@ -5,6 +5,7 @@ import {
   verifyClaimParcels,
   type ClaimParcel,
 } from '../encryption/attached-parcels.js';
+import { asksNamed } from '../decision/conditions/heirs-terms.js';
 import { ProtocolError } from '../errors.js';
 import { LIMITS } from '../limits.js';
 import type { SealedConfig } from '../membership/config.js';
@@ -123,6 +124,10 @@ export function requireValidInheritancePolicy(
   if (config.policies.trial !== true) requireFloors(asked, issuedAt, isOpen);
 }
 
+/** Whether guardians below the version floor would reject a policy. */
+export const needsVersionFloor = ({ isChoice, paths }: Body<'policy'>): boolean =>
+  isChoice === true || paths.inheritance?.namesNobody === true;
+
 /** A guardian that cannot read the plan would have to rely on the others. */
 function requirePlanForEach(body: Body<'policy'>, config: SealedConfig): void {
   if (!(body.plan === null ? body.parcelDigests.length === 0 : hasParcelForEach(body, config)))
@@ -131,7 +136,8 @@ function requirePlanForEach(body: Body<'policy'>, config: SealedConfig): void {
 
 function requireSatisfiable(asked: InheritancePolicy, { size, guardians }: SealedConfig, isOpen: boolean): void {
   const { executors, together, papers, approvals = 0 } = asked;
-  if (isOpen && executors.length === 0) throw invalid('a path that opens without a phrase must name executors');
+  if (isOpen && !asksNamed(asked)) throw invalid('a path that opens without a phrase must name executors');
+  if (asked.namesNobody && executors.length > 0) throw invalid('a policy that names nobody must list no executors');
   if (new Set(executors.map(({ digest }) => digest)).size !== executors.length)
     throw invalid('executors must be distinct');
   if (new Set(papers).size !== papers.length) throw invalid('papers must be distinct');

@@ -141,7 +141,7 @@ const inheritancePolicy = z.strictObject({
     .optional(),
   /** Number of approvals required. Defaults to the federation's threshold. */
   approvals: z.int().min(1).max(50).optional(),
-  /** The people who may claim. If the list is empty, anyone with the phrase may. */
+  /** The people who may claim. If the list is empty, anyone with the phrase may, unless the policy `namesNobody`. */
   executors: z
     .array(
       z.strictObject({
@@ -152,6 +152,8 @@ const inheritancePolicy = z.strictObject({
       }),
     )
     .max(MAX_EXECUTORS),
+  /** The owner has removed every heir, so only a stand-in may claim. `executors` is then empty. */
+  namesNobody: z.literal(true).optional(),
   /** Number of executors who must take part in the claim. */
   together: z.int().min(1).max(MAX_EXECUTORS),
   /** Whether a person appointed by a court or register may replace a named executor. */
@@ -179,6 +181,8 @@ export const policy = defineStatement('policy', 'owner', {
   backupId: backupIdField,
   /** Increases with every change. */
   number: z.int().min(1).max(1_000_000),
+  /** The owner was asked which conditions are hers, and these are her answer (docs/protocol/recovery.md). */
+  isChoice: z.literal(true).optional(),
   paths: z
     .strictObject({ recovery: recoveryPolicy.optional(), inheritance: inheritancePolicy.optional() })
     .refine((paths) => paths.recovery !== undefined || paths.inheritance !== undefined, {

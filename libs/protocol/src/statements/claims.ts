@@ -164,6 +164,8 @@ export const datedOverride = defineStatement('dated-override', 'guardian', {
   ownerKey: signingKeyField,
   /** What guardians accepted from the key up to this time stands. */
   since: timestampField,
+  /** Only a policy that `isChoice` ends the dispute. Absent in stored overrides, under which any later policy does. */
+  needsChoice: z.literal(true).optional(),
 });
 
 /** A guardian asks to revoke a claim's override of an owner key, on all items. It takes q guardians of one config. */

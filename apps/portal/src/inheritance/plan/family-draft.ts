@@ -6,6 +6,7 @@ import {
   looserForHeirs,
   plainText,
   type HeirPaper,
+  type HeirsCondition,
   type IdentityInput,
   type InheritancePolicy,
   type Plan,
@@ -129,11 +130,7 @@ export function signedOf(
 }
 
 /** The changed fields that take effect only after 30 days. `waitingSeconds` is the federation's default. */
-export function pendingChanges(
-  draft: FamilyDraft,
-  said: Said,
-  waitingSeconds: number,
-): readonly (keyof InheritancePolicy)[] {
+export function pendingChanges(draft: FamilyDraft, said: Said, waitingSeconds: number): readonly HeirsCondition[] {
   const named = draft.executors.map(({ digest, guardianIndex }, at) => ({
     digest: digest ?? `new ${String(at)}`,
     ...(guardianIndex === null ? {} : { guardianIndex }),

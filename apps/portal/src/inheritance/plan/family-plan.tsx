@@ -1,6 +1,6 @@
 import { Alert, Button, Checkbox, Group, List, Stack, Text } from '@mantine/core';
 import type { OwnPolicy } from '@wardkeep/client/internal';
-import { type InheritancePolicy, LIMITS } from '@wardkeep/protocol/internal';
+import { type HeirsCondition, LIMITS } from '@wardkeep/protocol/internal';
 import { ErrorText, Icon, Page, SectionCard, UnsavedInputGuard, useFormat, useNow } from '@wardkeep/ui';
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -33,7 +33,7 @@ import { useOverview } from '../../device/use-overview.js';
 const looserFrom = (signedAt: number): number => signedAt + LIMITS.looserInheritanceSeconds * 1000;
 
 /** Explains that stricter rules apply at once and looser ones after 30 days. */
-function TakesEffect({ waits }: { readonly waits: readonly (keyof InheritancePolicy)[] }): React.JSX.Element {
+function TakesEffect({ waits }: { readonly waits: readonly HeirsCondition[] }): React.JSX.Element {
   const { t } = useTranslation('later');
   const format = useFormat();
   const when = format.date(looserFrom(useNow(60_000)));

@@ -20,7 +20,7 @@ export interface HeirsTerms {
   readonly waitingSeconds: number;
   /** Distinct approvals that the owner requires. At least q are always needed. */
   readonly approvals: number;
-  /** The executors common to all applicable policies that name any. Ignored unless `asksNamed`. */
+  /** The executors common to all applicable policies that do not admit anyone. Ignored unless `asksNamed`. */
   readonly named: readonly NamedExecutor[];
   readonly asksNamed: boolean;
   /** Number of executors who must take part. */
@@ -34,6 +34,13 @@ export interface HeirsTerms {
   /** Whether heirs use the recovery path. That requires proof of appointment and doubles the waiting period. */
   readonly isThroughRecovery: boolean;
 }
+
+/** Whether heirs must be named or stand in. Otherwise anyone with the phrase may claim. */
+export const asksNamed = ({ executors, namesNobody }: InheritancePolicy): boolean =>
+  executors.length > 0 || namesNobody === true;
+
+/** A condition that a later policy can loosen. `executors` stands for who may claim. */
+export type HeirsCondition = Exclude<keyof InheritancePolicy, 'namesNobody'>;
 
 /** The federation's defaults and the path's unlock method. */
 interface HeirsRules {
@@ -106,13 +113,10 @@ function isLooser({ body: later }: KnownPolicy, { body: earlier }: KnownPolicy):
  * Lists the fields in which a later policy is looser for heirs, including newly named executors. These changes take
  * effect after 30 days; stricter ones apply at once.
  */
-export function looserForHeirs(
-  later: InheritancePolicy,
-  earlier: InheritancePolicy,
-): readonly (keyof InheritancePolicy)[] {
+export function looserForHeirs(later: InheritancePolicy, earlier: InheritancePolicy): readonly HeirsCondition[] {
   const [a, b] = [later, earlier];
   const named = new Map(b.executors.map((each) => [each.digest, each.guardianIndex]));
-  const isLess: Readonly<Record<keyof InheritancePolicy, boolean>> = {
+  const isLess: Readonly<Record<HeirsCondition, boolean>> = {
     waitingSeconds: mayBeShorter(a.waitingSeconds, b.waitingSeconds),
     approvals: (a.approvals ?? 0) < (b.approvals ?? 0),
     together: a.together < b.together,
@@ -121,11 +125,10 @@ export function looserForHeirs(
     standIn: a.standIn && !b.standIn,
     papers: b.papers.some((paper) => !a.papers.includes(paper)),
     executors:
-      (a.executors.length === 0 && b.executors.length > 0) ||
-      (b.executors.length > 0 && a.executors.some((each) => !named.has(each.digest))) ||
+      (asksNamed(b) && (!asksNamed(a) || a.executors.some((each) => !named.has(each.digest)))) ||
       a.executors.some((each) => named.has(each.digest) && named.get(each.digest) !== each.guardianIndex),
   };
-  return (Object.keys(isLess) as (keyof InheritancePolicy)[]).filter((field) => isLess[field]);
+  return (Object.keys(isLess) as HeirsCondition[]).filter((field) => isLess[field]);
 }
 
 /** An omitted waiting period means the federation's, which can change. A switch to or from it counts as looser. */
@@ -141,7 +144,7 @@ function termsOf(asked: InheritancePolicy | undefined, { membership, unlock }: H
     waitingSeconds: membership.current.policies.trial === true ? waitingSeconds : Math.max(waitingSeconds, floor),
     approvals: asked?.approvals ?? 0,
     named: executors.map(({ digest, guardianIndex = null }) => ({ digest, guardianIndex })),
-    asksNamed: executors.length > 0,
+    asksNamed: asked !== undefined && asksNamed(asked),
     together: asked?.together ?? 1,
     standIn: asked?.standIn ?? true,
     papers: asked?.papers ?? [],
@@ -168,8 +171,8 @@ export function strictest(a: HeirsTerms, b: HeirsTerms): HeirsTerms {
 }
 
 /**
- * While two policies apply, an heir must be named in each one that names anybody (promise 1). If the owner has just
- * replaced one heir with another, neither counts as named.
+ * While two policies apply, an heir must be named in each one that does not admit anyone (promise 1). If the owner has
+ * just replaced one heir with another, neither counts as named.
  */
 function namedByBoth(a: HeirsTerms, b: HeirsTerms): readonly NamedExecutor[] {
   if (!a.asksNamed) return b.named;

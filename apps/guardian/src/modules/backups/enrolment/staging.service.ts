@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import {
+  needsVersionFloor,
   parseEnvelopeOf,
   type EnrolmentRequest,
   verifyEnrolment,
@@ -21,6 +22,7 @@ import { BackupRepository, type VersionRow } from '../storage/backup.repository.
 import { encryptLookup, encryptAndWipe } from '../storage/parts-at-rest.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { FreezeService } from '../../membership/freeze.service.js';
+import { VersionFloorService } from '../../peers/version-floor.service.js';
 import { StatementService } from '../../statements/statement.service.js';
 import { StagingAdmissionService, type StagingRights } from './staging-admission.service.js';
 
@@ -48,6 +50,7 @@ export class StagingService {
     private readonly backups: BackupRepository,
     private readonly content: BackupContentService,
     private readonly admission: StagingAdmissionService,
+    private readonly floor: VersionFloorService,
   ) {}
 
   /**
@@ -55,7 +58,7 @@ export class StagingService {
    *
    * @param payload - Read only after the prechecks pass.
    * @throws ProblemError as {@link prepare}, {@link store} and `QuotaService.require`, a code of `verifyInviteUse` or
-   *   `verifyReceipt`, DISK_FULL, and FEDERATION_WINDING_DOWN for a new backup.
+   *   `verifyReceipt`, DISK_FULL, GUARDIAN_OUTDATED, and FEDERATION_WINDING_DOWN for a new backup.
    */
   async stage({ invite, receipts, ...statements }: StageHead, payload: Payload): Promise<string> {
     const manifest = await fromInput(() => parseEnvelopeOf(statements.manifest, 'manifest'));
@@ -68,6 +71,7 @@ export class StagingService {
     }
     const prepared = await this.prepare({ ...statements, manifest }, await payload.read());
     if (known !== null) return known;
+    if (needsVersionFloor(prepared.enrolment.policy.body)) await this.floor.ensure();
     const tokenKey = await this.tokenOf(invite, prepared);
     const holders = await this.holdersOf(receipts, prepared);
     await this.reserveDisk(prepared.storedBytes);

@@ -9,10 +9,12 @@ import {
   looserThanKept,
   versionsOf,
   hasClassicalPlan,
+  needsVersionFloor,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import { FederationService } from '../../membership/federation.service.js';
+import { VersionFloorService } from '../../peers/version-floor.service.js';
 import {
   type AcceptContext,
   HandlesStatement,
@@ -60,6 +62,7 @@ export class PolicyHandler implements StatementHandler<'policy'> {
     private readonly pending: PendingRecordService,
     private readonly columns: VersionColumnsService,
     private readonly statements: StatementRepository,
+    private readonly floor: VersionFloorService,
   ) {}
 
   async verify(
@@ -78,6 +81,7 @@ export class PolicyHandler implements StatementHandler<'policy'> {
     if (policy.body.plan !== null && !isFromPeer(origin)) membership.requireCurrentEpoch(policy.body.epoch);
     if (suite === 'wardkeep-2' && !isFromPeer(origin) && hasClassicalPlan(wire.parcels ?? [])) throw upgradeNeeded();
     if (!isFromPeer(origin)) await this.rights.requireUnreported(this.db, { ownerKey: signer.key, backupId });
+    if (needsVersionFloor(policy.body) && !isFromPeer(origin)) await this.floor.ensure();
     requireSmallStep(versions, number);
     const latestPolicy = latestPolicyOf(versions);
     if (number <= latestPolicy && !isFromPeer(origin)) {
