@@ -1,4 +1,5 @@
 // `npm run test:simulation`: see docs/development/testing.md.
+import { randomInt } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { scratchParent } from '#scripts/test/scratch-parent.mjs';
@@ -10,7 +11,8 @@ import { installSynchronousCrypto } from './world/randomness.js';
 import { installVirtualTime, realNow } from './world/virtual-time.js';
 
 const USAGE = `usage: npm run test:simulation -- [OPTIONS]
-  --seed N            the seed of the first life; each further life takes the next number (default 1); may be repeated
+  --seed N            the seed of the first life; each further life takes the next number; may be repeated
+                      (default: a new one, or 1 with only --script)
   --lives M           how many random lives to run (default 1, or 0 with --script)
   --short             random lives of one owner and few claims
   --script NAME       run a scripted life or a group of them; may be repeated. The groups are "copies", "faults", "fires",
@@ -56,12 +58,13 @@ const given = readOptions();
 function wholeNumber(name: string, text: string): number {
   return /^\d{1,9}$/.test(text) ? Number(text) : refuse(`--${name} must be a whole number of at most nine digits`);
 }
-const firstSeeds = (given.seed ?? ['1']).map((text) => wholeNumber('seed', text));
 const lives = wholeNumber('lives', given.lives ?? (given.script === undefined ? '1' : '0'));
+const firstSeeds = given.seed?.map((text) => wholeNumber('seed', text)) ?? [lives > 0 ? randomInt(900_000_000) : 1];
 const shrinkSeconds = given['no-shrink'] === true ? 0 : wholeNumber('shrink-seconds', given['shrink-seconds'] ?? '120');
 const { ignore: ignored = [], script: wanted = [], short = false, verbose = false, logs = false } = given;
 for (const name of ignored) if (!Object.hasOwn(INVARIANTS, name)) refuse(`there is no invariant "${name}"`);
 if (lives === 0 && wanted.length === 0) refuse('there is nothing to run');
+if (given.seed === undefined && lives > 0) console.log(`--seed ${firstSeeds[0]} --lives ${lives}`);
 
 // Before the product is loaded, which keeps references to some of what these replace.
 installVirtualTime();
@@ -115,7 +118,9 @@ async function report(selector: string, run: () => Promise<{ outcome: Outcome; s
 }
 
 for (const name of scripts)
-  await report(`--script ${name}`, async () => ({ outcome: await runLife(SCRIPTS[name]!, firstSeeds[0]!, options) }));
+  await report(`--script ${name}${firstSeeds[0] === 1 ? '' : ` --seed ${firstSeeds[0]}`}`, async () => ({
+    outcome: await runLife(SCRIPTS[name]!, firstSeeds[0]!, options),
+  }));
 const [kindFlag, kindOfLife] = short ? [' --short', SHORT_LIFE] : ['', RANDOM_LIFE];
 for (const firstSeed of firstSeeds)
   for (let seed = firstSeed; seed < firstSeed + lives; seed++)

@@ -1,9 +1,11 @@
 // `npm run test:thefts`: see docs/development/thefts.md.
+import { randomInt } from 'node:crypto';
 import { appendFileSync } from 'node:fs';
 import { register } from 'node:module';
 import { parseArgs } from 'node:util';
 import type { EndingName } from './endings.js';
 import type { Outcome } from './search.js';
+import { Tally } from './tally.js';
 
 const text = { type: 'string' } as const;
 const flag = { type: 'boolean' } as const;
@@ -18,6 +20,11 @@ function wholeNumber(value: string | undefined): number {
   return Number(value);
 }
 const [part, parts] = (given.part ?? '1/1').split('/').map(wholeNumber) as [number, number];
+if (!(part >= 1 && part <= parts)) throw new Error(`expected a part such as 1/2, got ${given.part}`);
+const histories = wholeNumber(given.histories ?? '0');
+// Drawn before the nodes' world makes randomness repeatable.
+const firstSeed = given.seed === undefined ? randomInt(900_000_000) : wholeNumber(given.seed);
+if (histories > 0) console.log(`--seed ${firstSeed} --histories ${histories} --part ${part}/${parts}`);
 
 if (given.without !== undefined) register('./without.js', import.meta.url, { data: given.without });
 
@@ -25,7 +32,7 @@ if (given.without !== undefined) register('./without.js', import.meta.url, { dat
 const { inWorld } = await (given.nodes === true ? import('./nodes/found.js') : import('./rules/rules-world.js'));
 const { ENDINGS } = await import('./endings.js');
 const { EVENTS, NODE_EVENTS, STARTS } = await import('./events.js');
-const { everyHistory, run, seededHistory, shrink } = await import('./search.js');
+const { everyHistory, propertyOf, run, seededHistory, shrink } = await import('./search.js');
 
 const names = Object.keys({ ...EVENTS, ...(given.nodes === true && NODE_EVENTS) });
 const listed = given.events?.split(/; */).filter((name) => name !== '');
@@ -39,37 +46,35 @@ async function* generate(): AsyncGenerator<Outcome> {
   if (given.depth !== undefined)
     for (const [name, start] of Object.entries(STARTS))
       if (name === (given.start ?? name)) yield* everyHistory(inWorld, start, wholeNumber(given.depth), isWanted);
-  const first = wholeNumber(given.seed ?? '1');
-  for (let seed = first; seed < first + wholeNumber(given.histories ?? '0'); seed++)
+  for (let seed = firstSeed; seed < firstSeed + histories; seed++)
     if (isWanted()) yield await seededHistory(inWorld, seed, names);
 }
 
-const counts = new Map<string, number>();
-const count = (name: string, by = 1) => counts.set(name, (counts.get(name) ?? 0) + by);
+const tally = new Tally();
 const shortest: Outcome[] = [];
 const contains = (events: readonly string[], some: readonly string[]): boolean =>
   events.reduce((found, name) => found + Number(some[found] === name), 0) === some.length;
-let [total, failed] = [0, 0];
 
-for await (const outcome of generate()) {
-  const { events, ending, failure, risks, served } = outcome;
-  total += 1;
-  count('secrets that reached the rightful person', served);
-  for (const risk of risks) count(`accepted: ${risk}`);
-  if (given.record !== undefined)
-    appendFileSync(given.record, `${JSON.stringify({ events, ending, failure, risks })}\n`);
-  if (failure === null) continue;
-  failed += 1;
-  const isKnown = (each: Outcome) =>
-    each.failure!.split(':')[0] === failure.split(':')[0] && contains(events, each.events);
-  if (shortest.some(isKnown)) continue;
+/** Prints the shortest form of a failure, unless it contains one that was printed before. */
+async function report(outcome: Outcome): Promise<void> {
+  const { events, seed } = outcome;
+  if (shortest.some((each) => propertyOf(each) === propertyOf(outcome) && contains(events, each.events))) return;
   // A history on nodes takes seconds, so it is reported as it is.
   const found = given.nodes === true ? outcome : await shrink(inWorld, outcome);
   shortest.push(found);
   console.log(`FAILED --events '${found.events.join('; ')}'\n  ${found.ending ?? 'at once'}: ${found.failure}`);
-  if (given.first === true) break;
+  if (seed !== undefined) console.log(`  found by --seed ${seed} --histories 1`);
 }
 
-for (const [name, times] of counts) console.log(`${String(times).padStart(8)} ${name}`);
-console.log(`${total - failed} of ${total} histories passed`);
-process.exit(failed === 0 && total > 0 ? 0 : 1);
+for await (const outcome of generate()) {
+  const { seed, events, ending, failure, risks } = outcome;
+  tally.add(outcome);
+  if (given.record !== undefined)
+    appendFileSync(given.record, `${JSON.stringify({ seed, events, ending, failure, risks })}\n`);
+  if (failure !== null) await report(outcome);
+  if (failure !== null && given.first === true) break;
+  if (tally.total % (given.nodes === true ? 10 : 1000) === 0) console.log(tally.progress());
+}
+
+console.log(tally.summary());
+process.exit(tally.failed === 0 && tally.total > 0 ? 0 : 1);

@@ -4,8 +4,8 @@ import { runInVirtualTime, TIMEOUT_MS } from '../simulation/simulate.js';
 
 it.each([
   ['every history of one event', ['--depth', '1']],
-  ['300 seeded histories', ['--histories', '300']],
-  ['a seeded history on nodes', ['--nodes', '--histories', '1']],
+  ['300 seeded histories', ['--seed', '1', '--histories', '300']],
+  ['a seeded history on nodes', ['--nodes', '--seed', '1', '--histories', '1']],
 ])(
   'keeps the five properties in %s',
   (_, args) => {

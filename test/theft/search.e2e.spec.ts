@@ -23,7 +23,7 @@ it.each([
 it.each(Object.keys(REMOVALS))(
   'finds a failing history without rule %s',
   (rule) => {
-    const { output } = runInVirtualTime('theft', ['--without', rule, '--histories', '3000', '--first']);
+    const { output } = runInVirtualTime('theft', ['--without', rule, '--seed', '1', '--histories', '3000', '--first']);
     expect(output).toMatch(/^FAILED --events .*\n.*: (wrong release|loss|no exit|side effect|disagreement): /m);
   },
   TIMEOUT_MS,

@@ -1,4 +1,5 @@
 // Generates histories, plays them in a world, and shrinks those that fail.
+import { inspect } from 'node:util';
 import fc from 'fast-check';
 import { type EndingName, ENDINGS, endingsFor } from './endings.js';
 import { begin, EVENTS, play, STARTS } from './events.js';
@@ -10,6 +11,8 @@ import type { World } from './world.js';
 export type InWorld = <T>(run: (world: World) => Promise<T>) => Promise<T>;
 
 export interface Outcome {
+  /** Present if the history was drawn from one. */
+  readonly seed?: number;
   /** The events that were possible, and so happened. */
   readonly events: readonly string[];
   readonly ending: EndingName | null;
@@ -38,8 +41,7 @@ export function run(inWorld: InWorld, wanted: readonly string[], asked: EndingNa
       ending = asked === null || endings.includes(asked) ? asked : endings[0]!;
       if (ending !== null) await ENDINGS[ending](history);
     } catch (error) {
-      if (!(error instanceof Violation)) throw new Error(`unexpected error in: ${events.join('; ')}`, { cause: error });
-      failure = error.message;
+      failure = error instanceof Violation ? error.message : `unexpected error: ${inspect(error)}`;
     }
     return { events, ending, endings, failure, risks: [...history.judge.risks], served: history.judge.served };
   });
@@ -68,7 +70,7 @@ const MOST_EVENTS = 12;
 const DRAWN = 60;
 
 /** A starting point, up to twelve further events and an ending. */
-export function seededHistory(inWorld: InWorld, seed: number, names: readonly string[]): Promise<Outcome> {
+export async function seededHistory(inWorld: InWorld, seed: number, names: readonly string[]): Promise<Outcome> {
   const pick = <T>(all: readonly T[]) => fc.constantFrom(...all);
   const drawing = fc.tuple(
     pick(Object.values(STARTS)),
@@ -79,12 +81,13 @@ export function seededHistory(inWorld: InWorld, seed: number, names: readonly st
   const [[start, drawn, length, ending]] = fc.sample(fc.noBias(drawing), { seed, numRuns: 1 }) as [
     [string[], string[], number, EndingName],
   ];
-  return run(inWorld, [...start, ...drawn], ending, start.length + length);
+  return { seed, ...(await run(inWorld, [...start, ...drawn], ending, start.length + length)) };
 }
+
+export const propertyOf = ({ failure }: Outcome) => failure?.split(':')[0];
 
 /** Leaves out events for as long as the same property fails. */
 export async function shrink(inWorld: InWorld, outcome: Outcome): Promise<Outcome> {
-  const propertyOf = ({ failure }: Outcome) => failure?.split(':')[0];
   for (let at = outcome.events.length - 1; at >= 0; at--) {
     const shorter = await run(inWorld, outcome.events.toSpliced(at, 1), outcome.ending);
     if (propertyOf(shorter) === propertyOf(outcome)) return shrink(inWorld, shorter);
