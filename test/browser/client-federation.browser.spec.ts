@@ -173,7 +173,7 @@ describe('when a browser enrols a large backup', () => {
     const { holders, shares } = await page.evaluate(
       async ([invite, identity, memorable]) => {
         const seen: number[] = [];
-        const secrets = [{ label: 'archive', kind: 'file', bytes: Secret.from(new Uint8Array(200_000)) }];
+        const secrets = [{ label: 'archive', kind: 'file', bytes: Secret.from(new Uint8Array(200_000).fill(1)) }];
         const enrolled = await client.joinAndEnrol(
           { invite, identity, memorable, secrets },
           { onProgress: (event) => event.state === 'transferring' && seen.push(event.doneBytes / event.totalBytes) },

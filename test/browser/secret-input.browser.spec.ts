@@ -186,12 +186,16 @@ describe('when a seed is typed', () => {
     ]);
   });
 
-  it('saves a seed with a warning exactly as typed if the owner continues anyway', async () => {
+  it('refuses a mistyped seed, and saves the same text as a note', async () => {
     const typed = SEED.replace('sausage', 'Sausge');
     await start('Seed');
     await field('Wallet seed').fill(typed);
-    await page.getByRole('button', { name: 'Continue anyway' }).click();
-    expect(await roundTrip()).toEqual([['seed', 'Wallet seed 2', typed]]);
+    await clickContinue(page);
+    await expectText('This can’t restore a wallet as it is typed');
+    await reviewer.look(page, 'seed-refused');
+    await switchTo('Note');
+    await clickContinue(page);
+    expect(await roundTrip()).toEqual([['note', 'Note', typed]]);
   });
 
   it('checks a SLIP-39 share, and recovers it with the name of its wallet app', async () => {
@@ -207,7 +211,7 @@ describe('when a seed is typed', () => {
     await reviewer.look(page, 'seed-share');
     await clickContinue(page);
     expect(await roundTrip()).toEqual([
-      ['seed', 'Wallet seed 3', share],
+      ['seed', 'Wallet seed 2', share],
       ['wallet-app', 'Wallet app', 'Trezor Suite'],
     ]);
   });
@@ -331,11 +335,13 @@ describe('when the seed field holds something other than one seed', () => {
 });
 
 describe('when a file is chosen', () => {
-  it('warns that a link is not the document', async () => {
+  it('refuses a link, which is not the document', async () => {
     await start('File');
-    await choose('Will.gdoc', Buffer.from('{}'));
+    await choose('Will.gdoc', Buffer.from('{"doc_id":"1"}'));
     await expectText('This is a link, not the document');
     await reviewer.look(page, 'link-file');
+    await clickContinue(page);
+    await expectText('This file can’t be protected');
   });
 
   it('warns that a database may be in use', async () => {

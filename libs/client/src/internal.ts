@@ -107,6 +107,8 @@ export * from './owner/test-secret-phrase.js';
 export * from './owner/unopened-will.js';
 export * from './owner/vault-share/read-vault-share.js';
 export * from './owner/veto.js';
+export * from './owner/enrolment/require-sound.js';
+export * from './secrets/broken-secret.js';
 export * from './secrets/check-secret.js';
 export * from './secrets/check-text.js';
 export * from './secrets/invites.js';

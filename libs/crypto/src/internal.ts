@@ -20,6 +20,7 @@ export * from './checkpoint.js';
 export * from './derived-shards.js';
 export * from './ed25519/types.js';
 export * from './electrum-seed.js';
+export * from './ton-seed.js';
 export * from './entry.js';
 export * from './errors.js';
 export * from './feldman.js';

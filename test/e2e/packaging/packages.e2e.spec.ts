@@ -115,7 +115,7 @@ describe('when a wallet maker installs the packages in an empty project', () => 
 import { clientContext, joinAndEnrol, type DeviceStore } from '@wardkeep/client';
 import { SecretBytes } from '@wardkeep/crypto';
 import { parseInvite, type Invite } from '@wardkeep/protocol';
-const secret = { label: 'wallet', kind: 'file', bytes: SecretBytes.from(new Uint8Array(1)) };
+const secret = { label: 'wallet', kind: 'file', bytes: SecretBytes.from(Uint8Array.of(1)) };
 const owner = { surname: 'E', givenNames: 'A', dateOfBirth: '1974-08-12' };
 declare const store: DeviceStore;
 export const enrolled = joinAndEnrol(clientContext({ store }), 'wk1', secret, owner, 'a boat');

@@ -1,4 +1,11 @@
-import { type SecretToEnrol, toLabel, type VaultShareConflict, WALLET_APP_KIND } from '@wardkeep/client/internal';
+import {
+  isOnlyBrokenSeed,
+  requireSoundSecrets,
+  type SecretToEnrol,
+  toLabel,
+  type VaultShareConflict,
+  WALLET_APP_KIND,
+} from '@wardkeep/client/internal';
 import {
   FEDIMINT_WALLET_KIND,
   hasFedimintWalletTitle,
@@ -62,7 +69,7 @@ export const BACKUP_OPTIONS = {
   '--label <label...>':
     'label of each secret, and its file name when recovered, so include any extension (default: its file name)',
   '--kind <kind...>':
-    'type of each secret, such as bip39, vault-share, nsec or will (default: fedimint-wallet if it is one; otherwise unchanged for its label, or file)',
+    'type of each secret, such as bip39, vault-share, nsec, will, or note for any text (default: fedimint-wallet if it is one; otherwise unchanged for its label, or file)',
   '--wallet-app <name>':
     'the app that restores the seed, saved as one more secret; for multisig, also back up the descriptor',
   '--vault-password-file <file...>':
@@ -185,10 +192,12 @@ async function readSecrets(
     for (const [at, file] of files.entries()) {
       const bytes = await readSecretFile(file, terminal);
       const names = namesOf(file, options.label[at]);
-      const kind = options.kind[at] ?? defaultKindOf(names.label, bytes.reveal(), before);
+      const kind = options.kind[at] ?? (await defaultKindOf(names.label, bytes.reveal(), before));
       const password = passwords[at] ?? passwords[0];
       secrets.push({ ...names, kind, bytes, password });
     }
+    // The client refuses them too, but by then they would have been warned about. Only it knows what a backup holds.
+    if (before === null) await requireSoundSecrets(secrets);
     if (before !== null && options.kind.length === 0) warnOfLostKinds(before, secrets, terminal);
     return await reviewSecrets(secrets, files, options.walletApp, terminal);
   } catch (error) {
@@ -197,13 +206,18 @@ async function readSecrets(
   }
 }
 
-/** A renewed secret keeps its kind, because wallets find a seed and its passphrase by their kinds. */
-function defaultKindOf(label: string, bytes: Uint8Array, before: ReplacedVersion | null): string {
+/**
+ * A renewed secret keeps its kind, because wallets find a seed and its passphrase by their kinds. A mistyped seed counts as
+ * a seed, so that it is refused as one.
+ */
+async function defaultKindOf(label: string, bytes: Uint8Array, before: ReplacedVersion | null): Promise<string> {
   if (hasFedimintWalletTitle(bytes)) return FEDIMINT_WALLET_KIND;
   const [kind = 'file', ...others] = new Set(
     before?.secrets.filter((each) => each.label === label).map((each) => each.kind),
   );
-  return others.length > 0 || kind === FEDIMINT_WALLET_KIND ? 'file' : kind;
+  const isKept = others.length === 0 && kind !== FEDIMINT_WALLET_KIND && kind !== 'file';
+  if (isKept) return kind;
+  return (await isOnlyBrokenSeed(bytes)) ? 'seed' : 'file';
 }
 
 /** A plain file under a new label may be an earlier secret whose `--label` was forgotten. */

@@ -28,18 +28,23 @@ async function read(file: string, given: object = {}, answers?: string[]) {
   return { secrets, texts, codes: secretWarnings.map(({ code }) => code), ...terminal.said };
 }
 
+const MISTYPED = 'video pause video deny pelican error assume trap tiger vibrant remind tumble\n';
+
 describe('when a secret file has a mistake', () => {
   it.each([
-    [
-      'seed.txt',
-      'bip39',
-      'video pause video deny pelican error assume trap tiger vibrant remind tumble\n',
-      'wrong-word',
-    ],
-    ['key.txt', 'nsec', 'nsec165q80stffjzwuakq5xyrqa32l7tdn4efuhqyn029ecwj6j6u75ksy2rqsc', 'wrong-character'],
+    ['seed.txt', ['bip39'], MISTYPED],
+    ['without-kind.txt', [], MISTYPED],
+    ['key.txt', ['nsec'], 'nsec165q80stffjzwuakq5xyrqa32l7tdn4efuhqyn029ecwj6j6u75ksy2rqsc'],
+    ['Will.gdoc', ['will'], '{"doc_id":"1"}'],
+  ])('refuses %s without quoting it', async (name, kind, content) => {
+    const message = expect.not.stringContaining(content.slice(0, 8));
+    await expect(read(write(name, content), { kind })).rejects.toMatchObject({ code: 'SECRET_BROKEN', message });
+  });
+
+  it.each([
     ['public.txt', 'nsec', 'npub10elfcs4fr0l0r8af98jlmgdh9c8tcxjvz9qkw038js35mp4dma8qzvjptg', 'public-key'],
     ['address.txt', 'file', '1NhPMnFbEjAX7ZAotC4uotB3yT5e24b3qp\n', 'address-only'],
-    ['Will.gdoc', 'will', '{"doc_id":"1"}', 'link-file'],
+    ['typo.txt', 'note', MISTYPED, 'wrong-word'],
   ])('warns about %s without quoting it, and keeps it unchanged', async (name, kind, content, code) => {
     const { codes, texts, out, err } = await read(write(name, content), { kind: [kind] });
     expect({ codes, texts, out }).toEqual({ codes: [code], texts: [content], out: '' });
@@ -104,7 +109,6 @@ describe('when a saved Fedimint wallet is read again and recovered', () => {
   it.each([
     ['valid', text, [], 'in this app: Fedi\nWallet number, if it asks: 2'],
     ['newer', text.replace('version 1', 'version 2'), ['unrecognised'], 'cannot read the details'],
-    ['malformed', text.replace('wrong', 'zoo'), ['unrecognised'], 'cannot read the details'],
   ])('keeps the kind and bytes of a %s one, and prints advice but no secret', async (name, content, warnings, line) => {
     const { secrets, codes } = await read(write(name, content));
     expect([secrets[0]?.kind, codes]).toEqual(['fedimint-wallet', warnings]);
@@ -115,6 +119,12 @@ describe('when a saved Fedimint wallet is read again and recovered', () => {
     expect(printed).toContain(line);
     expect(printed).toMatch(/zero and no error.\nAlways recover/);
     expect(printed + JSON.stringify(written)).not.toMatch(/zoo zoo|fed11/);
+  });
+
+  it('refuses one whose seed has a wrong word', async () => {
+    await expect(read(write('malformed', text.replace('wrong', 'zoo')))).rejects.toMatchObject({
+      code: 'SECRET_BROKEN',
+    });
   });
 
   it('obeys --kind, and warns if that names another format', async () => {

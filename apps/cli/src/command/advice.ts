@@ -143,6 +143,7 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   DEATH_BEFORE_MEETING: 'Check the date. Reject the claim, or record a namesake with `wardkeep case other-person`.',
   DEATH_NOT_STATED:
     'For an inheritance claim, state how you verified the death with --deceased-file, --date-of-death, --death-check and --independent.',
+  SECRET_BROKEN: 'Nothing was saved. Correct the file, or pass --kind note if it is right as it is.',
   VAULT_SHARE_DAMAGED: 'Export the share from the Vultisig app again, and enrol that file.',
   VAULT_PASSWORD_WRONG:
     'Type the password as in the Vultisig app. Without --vault-password-file the share is backed up without being inspected.',

@@ -82,6 +82,8 @@ export const CLIENT_ERROR_CODES = [
   // Invalid arguments.
   /** An argument is invalid. */
   'INPUT_INVALID',
+  /** A new secret is provably broken as its kind: its checksum fails, or it is blank or only a shortcut. */
+  'SECRET_BROKEN',
   // Vultisig vault shares.
   /** The file is not a valid Vultisig vault share. */
   'VAULT_SHARE_DAMAGED',

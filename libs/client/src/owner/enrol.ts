@@ -11,6 +11,7 @@ import {
   type EnrolmentResult,
 } from './enrolment/stage-and-commit.js';
 import { isKeyReported } from './enrolment/refused-key.js';
+import { requireSoundBackup } from './enrolment/require-sound.js';
 import { LATEST_NUMBER_FIELDS } from './enrolment/stage.js';
 import {
   FIRST_NUMBERS,
@@ -55,10 +56,12 @@ const MAX_ATTEMPTS = 3;
  * @throws TooFewGuardiansError with every guardian's outcome; the pending enrolment stays stored
  * @throws RefusedError OWNER_KEY_OVERRIDDEN if the device's key is reported stolen; nothing stays stored. See `mayMakeNewKey`
  * @throws InputError NOT_JOINED, INPUT_INVALID, VAULT_SHARE_DAMAGED, VAULT_PASSWORD_WRONG, VAULT_SHARES_TOGETHER
- * @throws ProtocolError as `normalizeIdentity` and `sealBackup`
+ * @throws InputError SECRET_BROKEN if a checksum fails, or a file is blank or a shortcut. The kind `note` takes any text
+ * @throws ProtocolError as `normalizeIdentity`, `requireWholeName` and `sealBackup`
  */
 export async function enrol(context: ClientContext, request: EnrolRequest): Promise<EnrolmentResult> {
   await cryptoReady();
+  await requireSoundBackup(request);
   return enrolVersion(context, request, FIRST_NUMBERS);
 }
 

@@ -3,6 +3,7 @@ import { cryptoReady } from '@wardkeep/crypto/internal';
 import type { BackupSecret, IdentityInput } from '@wardkeep/protocol/internal';
 import { federationOf, type ClientContext } from '../core/index.js';
 import { type EnrolRequest, sealAndEnrol } from './enrol.js';
+import { requireSoundBackup } from './enrolment/require-sound.js';
 import { FIRST_NUMBERS } from './enrolment/seal-version.js';
 import type { EnrolmentResult } from './enrolment/stage-and-commit.js';
 import { inviteCodeOf, type FedimintMeta } from '../federation/fedimint-invite.js';
@@ -32,6 +33,7 @@ export async function joinAndEnrol(
   options: Partial<Omit<EnrolRequest, 'federationId' | 'identity' | 'memorable'>> = {},
 ): Promise<EnrolmentResult> {
   await cryptoReady();
+  await requireSoundBackup({ identity, secrets: options.secrets ?? [secret] });
   const discovered = await discover(context, inviteCodeOf(invite));
   const { federationId, membership, announcements } = discovered;
   const request = { secrets: [secret], ...options, federationId, identity, memorable };

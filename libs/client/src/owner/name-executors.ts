@@ -8,6 +8,7 @@ import {
   normalizeIdentity,
   plainIdentity,
   plainText,
+  requireWholeName,
   type FederationId,
   type IdentityInput,
   type InheritancePolicy,
@@ -47,7 +48,7 @@ export interface NamedExecutors {
  * ```
  * @param before - the previous plan; an executor who stays keeps the same digest, which avoids the waiting period of a
  *   looser policy
- * @throws ProtocolError as `normalizeIdentity`
+ * @throws ProtocolError as `normalizeIdentity`, and as `requireWholeName` for a new executor
  */
 export async function nameExecutors(
   context: ClientContext,
@@ -62,6 +63,7 @@ export async function nameExecutors(
   const told: Plan['executors'] = [];
   for (const { identity, contact = '', mail = null, language = 'en' } of executors) {
     const canonical = canonicalOf(identity);
+    if (!known.has(canonical)) requireWholeName(identity);
     const { digest, nonce } = known.get(canonical) ?? (await digestOf(canonical));
     told.push({ digest, nonce, identity: plainIdentity(identity), contact: plainText(contact), mail, language });
   }

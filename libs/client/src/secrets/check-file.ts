@@ -1,5 +1,5 @@
 /** Recognises files that do not hold what their owner believes. */
-import { findEvidenceType, findPdfDoubts, findZipDoubts } from '@wardkeep/protocol/internal';
+import { findEvidenceType, findPdfDoubts, findZipDoubts, skimText } from '@wardkeep/protocol/internal';
 import type { SecretWarning } from './secret-warning.js';
 
 const LINK_EXTENSIONS = [
@@ -27,8 +27,10 @@ const LINK_CONTENTS = [
   /^\{[^{]*"doc_id"\s*:/,
   /<dict>\s*<key>URL<\/key>\s*<string>[^<]*<\/string>\s*<\/dict>/,
   /<meta http-equiv="?refresh[^>]*url=/i,
-  /^https?:\/\/\S+$/i,
 ];
+const BARE_URL = /^https?:\/\/\S+$/i;
+/** What a file with the extension of a shortcut holds: an address, or Apple's binary property list. */
+const SHORTCUT_CONTENTS = /:\/\/|^bplist/;
 /** Files that open only with a password: KeePass databases, age files, PEM keys, Ethereum keystores and Bitwarden's exports. */
 const LOCKED_CONTENTS = [
   // The text is decoded as UTF-8, which turns KeePass's bytes 03 D9 A2 9A 67 FB 4B B5 into this.
@@ -49,12 +51,30 @@ interface FileToCheck {
   readonly hasJournal?: boolean | undefined;
 }
 
+const showsNothing = (bytes: Uint8Array): boolean => /^[\s\p{Cf}]*$/u.test(skimText(bytes));
+
 /** A failed copy or a crash leaves zeros, erased flash memory reads as 255, and an editor may save a lone line break. */
-const isBlank = (bytes: Uint8Array, text: string): boolean =>
-  [0, 255].some((filler) => bytes.every((byte) => byte === filler)) || /^[\s\p{Cf}]*$/u.test(text);
+export const isBlank = (bytes: Uint8Array): boolean =>
+  [0, 255].some((filler) => bytes.every((byte) => byte === filler)) ||
+  (showsNothing(bytes.subarray(0, MAX_LINK_LENGTH)) && showsNothing(bytes));
+
+const hasLinkExtension = ({ fileName = '' }: FileToCheck): boolean =>
+  LINK_EXTENSIONS.some((extension) => fileName.toLowerCase().endsWith(`.${extension}`));
+
+/**
+ * Whether the contents prove that a file is a shortcut. Its extension alone does not, and an address alone may be the
+ * secret itself.
+ *
+ * @param text - the start of the file, decoded
+ */
+export function isShortcut(file: FileToCheck, text: string): boolean {
+  if (LINK_STARTS.some((start) => text.startsWith(start))) return true;
+  const contents = hasLinkExtension(file) ? [...LINK_CONTENTS, SHORTCUT_CONTENTS] : LINK_CONTENTS;
+  return text.length <= MAX_LINK_LENGTH && contents.some((content) => content.test(text.trim()));
+}
 
 function findContentWarnings(bytes: Uint8Array, text: string): SecretWarning[] {
-  if (isBlank(bytes, text)) return ['blank-file'];
+  if (isBlank(bytes)) return ['blank-file'];
   if (findEvidenceType(bytes) === 'application/pdf') return findPdfDoubts(bytes);
   if (text.startsWith('PK\u0003\u0004')) return findZipDoubts(bytes);
   if (LOCKED_CONTENTS.some((content) => content.test(text))) return ['needs-password'];
@@ -62,12 +82,10 @@ function findContentWarnings(bytes: Uint8Array, text: string): SecretWarning[] {
 }
 
 /** @param text - the start of the file, decoded */
-export function findFileWarnings({ bytes, fileName = '', hasJournal }: FileToCheck, text: string): SecretWarning[] {
-  const isLink =
-    LINK_EXTENSIONS.some((extension) => fileName.toLowerCase().endsWith(`.${extension}`)) ||
-    LINK_STARTS.some((start) => text.startsWith(start)) ||
-    (text.length <= MAX_LINK_LENGTH && LINK_CONTENTS.some((content) => content.test(text.trim())));
-  if (isLink) return ['link-file'];
+export function findFileWarnings(file: FileToCheck, text: string): SecretWarning[] {
+  const { bytes, hasJournal } = file;
+  const isAddress = text.length <= MAX_LINK_LENGTH && BARE_URL.test(text.trim());
+  if (isAddress || hasLinkExtension(file) || isShortcut(file, text)) return ['link-file'];
   // An encrypted database has a journal too, but no readable header.
   if (hasJournal === true) return ['database-in-use'];
   const usesLog = text.startsWith('SQLite format 3\0') && bytes[SQLITE_WAL_OFFSET] === 2;

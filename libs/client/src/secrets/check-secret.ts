@@ -22,16 +22,25 @@ const MAX_CHARACTER_BYTES = 4;
 /** Twelve Chinese characters and their spaces. */
 const SHORTEST_SEED = 23;
 
-/** Looks for mistakes that would make a secret useless later. Show the warnings, but let the owner continue. */
+/** The start of a secret as text. Links and databases are binary, and are recognised by their start too. */
+export const skimSecret = (bytes: Uint8Array): string =>
+  skimText(bytes.subarray(0, MAX_TEXT_LENGTH * MAX_CHARACTER_BYTES));
+
+/** Empty for a binary file. NULs alone do not make one: padding and UTF-16 without a byte order mark have them too. */
+export const readableText = (text: string): string =>
+  text.includes('\0') && /\ufffd|[^\P{Cc}\0\s]/u.test(text) ? '' : text;
+
+/**
+ * Looks for mistakes that would make a secret useless later. Show the warnings, but let the owner continue: `enrol` and
+ * `renew` refuse what is provably broken, with `SECRET_BROKEN`.
+ */
 export async function checkSecret(secret: SecretToCheck): Promise<SecretWarning[]> {
   const { kind, bytes } = secret;
   if (kind === 'bip39-passphrase' || kind === WALLET_APP_KIND) return [];
-  // Links and databases are binary, and have warnings too.
-  const text = skimText(bytes.subarray(0, MAX_TEXT_LENGTH * MAX_CHARACTER_BYTES));
+  const text = skimSecret(bytes);
   const warnings = findFileWarnings(secret, text);
   if (warnings.length > 0) return warnings;
-  // NULs alone do not make a file binary: padding and UTF-16 without a byte order mark have them too.
-  const readable = text.includes('\0') && /\ufffd|[^\P{Cc}\0\s]/u.test(text) ? '' : text;
+  const readable = readableText(text);
   return (
     checkFedimintWallet(bytes, kind) ??
     checkText(readable, kind, await loadListsFor(readable.replaceAll('\0', ''))).warnings

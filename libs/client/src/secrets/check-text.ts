@@ -23,10 +23,12 @@ import {
 } from './seed-phrase.js';
 import { ENGLISH, loadWordLists, type WordList } from './word-lists.js';
 
-interface Finding {
+export interface Finding {
   /** Null if a mistake or an ambiguity leaves it open. */
   readonly format: string | null;
   readonly warnings: readonly SecretWarning[];
+  /** The words, if they are nearly a seed. */
+  readonly nearSeed?: SeedPhraseCheck;
 }
 
 export interface TextCheck {
@@ -41,7 +43,7 @@ export interface TextCheck {
 export const MAX_TEXT_LENGTH = 20_000;
 
 /** The kinds of secret that name a format. `seed` admits every format. */
-const FORMATS = [
+export const FORMATS = [
   'bip39',
   'electrum',
   'slip39',
@@ -66,6 +68,7 @@ const NEARLY_SEED = MIN_WORDS - 1;
 const SEVERAL_SEEDS = 34;
 /** Every list lacks far more of the words of prose. */
 const MAX_UNKNOWN_SHARE = 1 / 6;
+const MAX_LABEL_WORDS = 4;
 const CHINESE_PROSE = /\p{Script=Han}{2}/u;
 
 function findingOf(check: SeedPhraseCheck, text: string): Finding[] {
@@ -81,7 +84,7 @@ function findingOf(check: SeedPhraseCheck, text: string): Finding[] {
   if (isUnchecked(check)) return [{ format: null, warnings: ['unrecognised'] }];
   if (status === 'extra' || status === 'stray') return [{ format: null, warnings: ['extra-text'] }];
   const isNearlySeed = words.length >= NEARLY_SEED && unknownIn(check) <= words.length * MAX_UNKNOWN_SHARE;
-  return isNearlySeed ? [{ format: null, warnings: ['wrong-word'] }] : [];
+  return isNearlySeed ? [{ format: null, warnings: ['wrong-word'], nearSeed: check }] : [];
 }
 
 const isLongEnough = (passage: string): boolean => wordsOf(passage).length >= NEARLY_SEED;
@@ -145,16 +148,26 @@ export function checkFedimintWallet(bytes: Uint8Array, kind: string): SecretWarn
 const isOnlyAddresses = ({ count, rest }: ReturnType<typeof splitAddresses>): boolean =>
   rest.match(TOKEN) === null && wordsOf(rest).length < count * NEARLY_SEED;
 
-/** @param lists - the result of `loadWordLists`, if `needsWordLists` */
-export function checkText(text: string, kind: string, lists: readonly WordList[] = []): TextCheck {
-  const ofWallet = checkFedimintWallet(utf8(text), kind);
-  if (ofWallet !== null) return { warnings: ofWallet, keys: 'none', validSeeds: 0 };
+/** Finds the invites, keys, addresses and seeds in a text. `isAlone` means that it has at most a label besides them. */
+export function findInText(text: string, lists: readonly WordList[]) {
   const searched = text.length > MAX_TEXT_LENGTH ? '' : withoutQuoteMarks(text.replaceAll('\0', ''));
   // Each reader gets what the one before has left, so that the letters of a key are not read as seed words.
   const invites = splitInvites(searched);
   const { keys, rest } = findKeys(invites.rest);
   const addresses = splitAddresses(rest);
   const { seeds, isAmongText } = findSeeds(addresses.rest, lists);
+  const seedWords = seeds.reduce((sum, { nearSeed }) => sum + (nearSeed?.words.length ?? 0), 0);
+  // A key that is the whole text may have been read from its groups, which then remain in the rest.
+  const isOneKey = keys.length === 1 && searched.replace(/[\s-]/g, '').length === keys[0]?.text.length;
+  const isAlone = isOneKey || wordsOf(addresses.rest).length - seedWords <= MAX_LABEL_WORDS;
+  return { invites, keys, addresses, seeds, isAmongText, isAlone };
+}
+
+/** @param lists - the result of `loadWordLists`, if `needsWordLists` */
+export function checkText(text: string, kind: string, lists: readonly WordList[] = []): TextCheck {
+  const ofWallet = checkFedimintWallet(utf8(text), kind);
+  if (ofWallet !== null) return { warnings: ofWallet, keys: 'none', validSeeds: 0 };
+  const { invites, keys, addresses, seeds, isAmongText } = findInText(text, lists);
   const findings = [...seeds, ...keys];
   const warnings = new Set(findings.flatMap((each) => each.warnings));
   if (findings.some((each) => !each.warnings.includes('public-key'))) warnings.delete('public-key');

@@ -4,7 +4,7 @@ import { isCodex32, isDescriptorChecksum } from './checksums.js';
 import type { SecretWarning } from './secret-warning.js';
 import { LABEL } from './seed-heading.js';
 
-interface FoundKey {
+export interface FoundKey {
   readonly format: 'nsec' | 'npub' | 'ncryptsec' | 'codex32' | 'xprv' | 'xpub' | 'wif' | 'descriptor';
   readonly text: string;
   readonly warnings: readonly SecretWarning[];

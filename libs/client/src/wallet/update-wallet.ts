@@ -19,6 +19,7 @@ import {
 import { compareSecrets } from '../owner/changes/compare-secrets.js';
 import { describeSecrets, identityCheckOf } from '../owner/changes/contents.js';
 import type { Difference } from '../owner/changes/difference.js';
+import { requireSoundChanges } from '../owner/enrolment/require-sound.js';
 import { isSameBackup, lookupIdOf } from '../owner/enrolment/seal-version.js';
 import type { EnrolmentResult } from '../owner/enrolment/stage-and-commit.js';
 import { fetchPolicy } from '../owner/fetch-policy.js';
@@ -132,6 +133,7 @@ async function compareOthers(
   claimKey: SigningKey,
 ): Promise<Difference[]> {
   const given = await describeSecrets(backupId, otherSecrets, claimKey);
+  await requireSoundChanges(otherSecrets, given, others);
   if (secret.kind === FEDIMINT_WALLET_KIND) return compareSecrets(others, given, 'not-recorded');
   const groups = byFederation(wallet.invites.map(factsOf));
   const usual = new Set(groups.flatMap((group) => usualFedimintInvites(group.map(({ code }) => code)).flat()));

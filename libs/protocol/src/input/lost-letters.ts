@@ -27,3 +27,21 @@ export function parseNewSecretFile(bytes: Uint8Array, what: string): string {
     `${what} has question marks in place of letters. ${LOST_LETTERS_CAUSE}`,
   );
 }
+
+/** A question mark or U+FFFD in place of a letter, or the two characters of one that was read as Windows-1252. */
+const DAMAGED_LETTER = /[?\uFF1F\uFFFD]|\u00C3[\u00A1-\u00BF]/u;
+
+/**
+ * Refuses a name that has lost a letter on its way here. Normalisation drops punctuation, so `Garc?a` would be stored as
+ * GARCA, where nobody looks for García. Only for a name that is newly stored: a claim must still find one that was.
+ *
+ * @throws ProtocolError IDENTITY_MALFORMED
+ */
+export function requireWholeName(name: { readonly surname: string; readonly givenNames: string }): void {
+  for (const field of ['surname', 'givenNames'] as const) {
+    const [damage] = DAMAGED_LETTER.exec(name[field].normalize('NFC')) ?? [];
+    if (damage === undefined) continue;
+    const cause = damage === '?' ? LOST_LETTERS_CAUSE : 'Type the name, or use a file saved as UTF-8';
+    throw new ProtocolError('IDENTITY_MALFORMED', `${field} has “${damage}” in place of a letter. ${cause}`);
+  }
+}

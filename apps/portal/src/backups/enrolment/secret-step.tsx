@@ -1,5 +1,5 @@
 import { Group, Radio, Stack, Text, Textarea, TextInput } from '@mantine/core';
-import { MAX_LABEL_LENGTH, toLabel } from '@wardkeep/client/internal';
+import { findBreakage, MAX_LABEL_LENGTH, toLabel } from '@wardkeep/client/internal';
 import { SecretBytes } from '@wardkeep/crypto/internal';
 import { AS_TYPED, ErrorText, Form, useFormat } from '@wardkeep/ui';
 import { type ReactNode, useState } from 'react';
@@ -64,6 +64,7 @@ export function SecretStep(props: SecretStepProps): React.JSX.Element {
   const [choices, setChoices] = useState(0);
   const [isUnfolded, setUnfolded] = useState(passphrase !== '');
   const [wasSent, setSent] = useState(false);
+  const [isFileRefused, setFileRefused] = useState(false);
   const isSeed = kind === 'bip39';
   const {
     seed: check,
@@ -73,16 +74,22 @@ export function SecretStep(props: SecretStepProps): React.JSX.Element {
     validSeeds,
     isFingerprint,
     isDoubtful,
+    isBroken,
     isLoading,
   } = useTextCheck(kind === 'file' ? '' : text, isSeed ? 'seed' : 'note');
   const hasValidWords = ['valid', 'ambiguous', 'recognised'].includes(check.status);
   const isUnanswered = check.status === 'ambiguous' && walletApp.trim() === '';
   const isFileFit = file !== null && fileFault(file, limit) === null;
+  // A renewal may repeat what the backup already holds, which only the client can tell.
+  const isNew = place.backupId === undefined;
+  const isRefused = isNew && isBroken;
   const findFault = (): string | null => {
     if (kind === 'file' && file === null) return t('secret.missing.file');
+    if (kind === 'file' && isFileRefused) return t('secret.missing.otherFile');
     if (kind === 'file') return share?.isFit === false ? t('secret.missing.share') : null;
     if (text.trim() === '') return t(isSeed ? 'secret.missing.phrase' : 'secret.missing.note');
     if (isFingerprint) return t('seed.fingerprint');
+    if (isRefused) return t('seed.broken');
     if (new Blob(isSeed ? [text, passphrase, walletApp] : [text]).size > limit) {
       return t('secret.faults.long', { limit: format.mostBytes(limit) });
     }
@@ -94,6 +101,7 @@ export function SecretStep(props: SecretStepProps): React.JSX.Element {
     if (file !== null && label === toLabel(file.name)) setLabel('');
     setFile(chosen);
     setShare(null);
+    setFileRefused(false);
     setChoices(choices + 1);
   };
   const textSecret = (named: string): DraftSecret => {
@@ -120,6 +128,11 @@ export function SecretStep(props: SecretStepProps): React.JSX.Element {
     if (kind !== 'file') onDone(textSecret(named));
     else if (isFileFit && share?.isFit === true) {
       const bytes = secretBytes(new Uint8Array(await file.arrayBuffer()));
+      if (isNew && (await findBreakage({ kind, bytes: bytes.reveal(), fileName: file.name })) !== null) {
+        bytes.wipe();
+        setFileRefused(true);
+        return;
+      }
       const { password, despite } = share;
       const fileLabel = named || toLabel(file.name) || t('secret.names.file');
       onDone({ kind, label: fileLabel, bytes, fileName: file.name, password, despite });
@@ -218,11 +231,11 @@ export function SecretStep(props: SecretStepProps): React.JSX.Element {
           </Stack>
         </details>
         {children}
-        {isDoubtful ? <Text fw={600}>{t('seed.asTyped')}</Text> : null}
+        {isDoubtful && !isBroken ? <Text fw={600}>{t('seed.asTyped')}</Text> : null}
         {wasSent && fault !== null && !isFingerprint ? <ErrorText>{fault}</ErrorText> : null}
         <BackAndNext
           onBack={onBack}
-          next={next ?? (isDoubtful || isUnanswered ? t('seed.anyway') : undefined)}
+          next={next ?? ((isDoubtful && !isBroken) || isUnanswered ? t('seed.anyway') : undefined)}
           loading={isLoading}
           disabled={kind === 'file' && isFileFit && share === null}
         />

@@ -1,5 +1,6 @@
 import {
   checkText,
+  findBrokenText,
   holdsFingerprint,
   isSeed,
   loadWordLists,
@@ -42,6 +43,8 @@ interface TypedTextCheck {
   readonly isFingerprint: boolean;
   /** Whether the seed field holds something that may not restore a wallet. */
   readonly isDoubtful: boolean;
+  /** Whether the seed field holds something that provably restores none. */
+  readonly isBroken: boolean;
   /** Whether a seed's verdict still waits for word lists, or for the device's federations. */
   readonly isLoading: boolean;
 }
@@ -50,7 +53,7 @@ function checkTyped(
   text: string,
   kind: 'seed' | 'note',
   lists: readonly WordList[] | undefined,
-): Omit<TypedTextCheck, 'isFingerprint' | 'isLoading'> {
+): Omit<TypedTextCheck, 'isFingerprint' | 'isBroken' | 'isLoading'> {
   const { keys, warnings, validSeeds } = checkText(text, kind, lists);
   const isMistake = warnings.some((warning) => MISTAKES.includes(warning));
   const isSeveral = keys !== 'none' || (validSeeds > 1 && !isMistake);
@@ -81,7 +84,8 @@ export function useTextCheck(text: string, kind: 'seed' | 'note'): TypedTextChec
     return {
       ...(isFingerprint ? { ...NO_SEED, warnings: [], isDoubtful: false } : checkTyped(text, kind, lists)),
       isFingerprint,
+      isBroken: kind === 'seed' && (lists !== undefined || !enabled) && findBrokenText(text, kind, lists) !== null,
     };
-  }, [text, kind, lists, overview]);
+  }, [text, kind, lists, enabled, overview]);
   return { ...check, isLoading: (isLoading && check.isDoubtful) || (isPending && kind === 'seed') };
 }

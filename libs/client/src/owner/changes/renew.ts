@@ -1,11 +1,12 @@
 /** Renews a backup only with the owner's consent to what the new version may lose. */
 import { cryptoReady, fromUtf8, type SigningKey } from '@wardkeep/crypto/internal';
-import { DEFAULT_INHERITANCE, parseEnvelopeOf } from '@wardkeep/protocol/internal';
+import { DEFAULT_INHERITANCE, parseEnvelopeOf, requireWholeName } from '@wardkeep/protocol/internal';
 import { readState, RefusedError, TooFewGuardiansError, type ClientContext } from '../../core/index.js';
 import { requireChosen } from '../health/open-choice.js';
 import { isDeletedElsewhere, requireNotTakenOver } from '../health/standing.js';
 import { fetchBackupReport, withNewest } from '../enrolment/latest-version.js';
 import { isKeyReported } from '../enrolment/refused-key.js';
+import { requireSoundChanges } from '../enrolment/require-sound.js';
 import { lookupIdOf, policyOf } from '../enrolment/seal-version.js';
 import type { EnrolmentResult } from '../enrolment/stage-and-commit.js';
 import { nameVaultShares } from '../inspect-vault-shares.js';
@@ -37,6 +38,7 @@ export interface RenewRequest extends NewVersionRequest {
  * const { differences } = await previewRenewal(context, { backupId, identity, secrets, memorable });
  * ```
  * @throws InputError NOT_JOINED, NOT_ENROLLED, INPUT_INVALID, VAULT_SHARE_REPLACED
+ * @throws InputError SECRET_BROKEN as `enrol`, but never for a secret that the backup may already hold
  * @throws RefusedError OWNER_KEY_REPLACED; OWNER_KEY_OVERRIDDEN if guardians refuse the rehearsal with that code
  * @throws ProtocolError as `normalizeIdentity` and `normalizeMemorable`
  */
@@ -121,11 +123,11 @@ async function compareRenewal(context: ClientContext, renewal: Renewal): Promise
   const rehearsed = await rehearseRenewal(context, renewal);
   const [claimKey, reason] = typeof rehearsed === 'string' ? [null, rehearsed] : [rehearsed, null];
   const held = old.contents?.secrets;
+  const described = await describeSecrets(request.backupId, secrets, claimKey);
+  if (held !== undefined) await requireSoundChanges(request.secrets, described, held);
   return [
     ...(old.isDeleted ? [{ change: 'dropped', subject: 'deletion' } as const] : []),
-    ...(held === undefined
-      ? [notRecorded('contents')]
-      : compareSecrets(held, await describeSecrets(request.backupId, secrets, claimKey), reason ?? 'not-recorded')),
+    ...(held === undefined ? [notRecorded('contents')] : compareSecrets(held, described, reason ?? 'not-recorded')),
     ...identity,
     ...(request.memorable === null ? [] : compareMemorable(reason)),
     ...phrase,
@@ -143,7 +145,9 @@ async function compareIdentity(context: ClientContext, { federation, old, reques
   const lookupId = await lookupIdOf(request.identity, federation, context.clock.now());
   if (old.contents === undefined) return [notRecorded('identity')];
   const isSame = old.contents.identity === identityCheckOf(request.backupId, lookupId);
-  return isSame ? [] : [{ change: 'replaced', subject: 'identity' }];
+  if (isSame) return [];
+  if (!(request.identity instanceof Uint8Array)) requireWholeName(request.identity);
+  return [{ change: 'replaced', subject: 'identity' }];
 }
 
 async function comparePhrase(context: ClientContext, { old, request }: Renewal): Promise<Difference[]> {

@@ -1,5 +1,5 @@
 /** Tracks a change of name. The name is sealed into each version, so every item needs a renewal (docs/adr/devices.md). */
-import { normalizeIdentity, type BackupId, type IdentityInput } from '@wardkeep/protocol/internal';
+import { normalizeIdentity, requireWholeName, type BackupId, type IdentityInput } from '@wardkeep/protocol/internal';
 import {
   changeState,
   InputError,
@@ -36,6 +36,7 @@ export async function startNameChange(
   { identity, backupIds }: NameChangeRequest,
 ): Promise<void> {
   const now = context.clock.now();
+  requireWholeName(identity);
   normalizeIdentity(identity, now);
   await changeState(context, (state) => {
     const newIdentity = storedIdentityOf(state, identity);
