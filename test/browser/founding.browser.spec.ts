@@ -98,18 +98,20 @@ describe('when five operators found a federation in their browsers', () => {
     await expect(first.getByText('4 cards added')).toBeVisible();
     await expect(first.getByText('Four guardians are recommended')).toBeVisible();
     await first.getByLabel('Federation name').fill('Valley mint');
-    await first.getByLabel('Recovery waiting period').fill('0.01');
-    await expect(first.getByText('The owner has 36 seconds to veto a claim.')).toBeVisible();
+    await first.getByLabel('Recovery waiting period').fill('0.25');
+    await expect(first.getByText('The owner has 6 hours to veto a claim.')).toBeVisible();
     const borne = first.getByRole('region', { name: 'Fault tolerance' }).locator('dd:nth-of-type(1)');
     expect(await borne.allInnerTexts()).toEqual(['2 of 5', '2 of 5', '1 of 5', '0 of 5']);
     await first.getByLabel('Approvals needed for a claim').fill('4');
     await expect(borne.nth(3).filter({ hasText: '1 of 5' })).toBeVisible();
     expect(await borne.allInnerTexts()).toEqual(['2 of 5', '1 of 5', '1 of 5', '1 of 5']);
     await first.getByLabel('Approvals needed for a claim').fill('3');
+    await first.getByRole('button', { name: 'Propose to all 5 guardians' }).click();
+    await expect(first.getByText('Only a trial federation can wait less.')).toBeVisible();
     await first.getByLabel('Make this a trial federation').check();
     await first.getByRole('button', { name: 'Propose to all 5 guardians' }).click();
     await all((tab) => expect(tab.getByRole('heading', { name: 'Proposal: Valley mint' })).toBeVisible());
-    await all((tab) => expect(tab.getByText('36 seconds')).toBeVisible());
+    await all((tab) => expect(tab.getByText('6 hours')).toBeVisible());
     await all((tab) => expect(tab.getByText('For testing only.')).toBeVisible());
   });
 

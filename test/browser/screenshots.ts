@@ -36,7 +36,8 @@ async function showSettled(screen: Screen): Promise<void> {
 async function foundFederation(world: World): Promise<RunningFederation> {
   const nodes = await Promise.all(GUARDIANS.map((name) => world.makeNode({ name })));
   await Promise.all(nodes.map((node) => node.start()));
-  return new RunningFederation(world, nodes, await holdCeremony(nodes, { policies: { openEnrolment: true } }));
+  const policies = { openEnrolment: true, recoveryDelaySeconds: 7 * 86_400 };
+  return new RunningFederation(world, nodes, await holdCeremony(nodes, { policies }));
 }
 
 /** Takes the wanted pictures of a page. `settle` runs before each, once the window has its size. */

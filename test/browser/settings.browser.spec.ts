@@ -117,7 +117,7 @@ describe("when guardians view and change the federation's settings", () => {
     const changes = section(other, 'Change the name or policies');
     await changes.getByRole('button', { name: 'Propose a change' }).click();
     await changes.getByLabel('Federation name').fill('Harbour mint');
-    await changes.getByLabel('Recovery waiting period').fill('48');
+    await changes.getByLabel('Recovery waiting period').fill('2');
     await reviewInBothLanguages(other, 'terms-propose');
     await changes.getByRole('button', { name: 'Sign and propose' }).click();
     await stepUp(other);

@@ -130,7 +130,7 @@ async function recover(story: Story, federation: DevFederation, anna: DemoPerson
   const early = await guess(anna.memorableFile);
   if (early.code !== EXIT.notApproved) throw new Error(`recovery before the delay ended with ${say(early)}`);
   story.tell(
-    `The delay is one day by default and ${String(federation.delaySeconds)} seconds here. An attempt before it ends is refused.`,
+    `The delay is seven days by default and ${String(federation.delaySeconds)} seconds here. An attempt before it ends is refused.`,
   );
   await story.time('wait for the recovery delay', () => untilDelayIsOver(state));
 

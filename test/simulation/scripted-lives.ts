@@ -33,6 +33,7 @@ import {
   wait,
 } from './script-steps.js';
 import { THEFT_LIVES } from './theft-lives.js';
+import { WAIT_LIVES } from './wait-lives.js';
 import { WALLET_LIVES } from './wallet-lives.js';
 import { WARNING_LIVES } from './warning-lives.js';
 import { WILL_SCRIPTS } from './will-lives.js';
@@ -127,6 +128,7 @@ const FAULTS: Readonly<Record<string, Script>> = {
     wait(150),
   ),
   ...RESTORE_LIVES,
+  ...WAIT_LIVES,
   'expired-for-one-item': script(
     '2-of-3',
     enrol('Ada'),
@@ -153,7 +155,7 @@ const FAULTS: Readonly<Record<string, Script>> = {
     enrolWill('Ada', { waitingDays: null }),
     inherit('Ada'),
     wait(8),
-    on('everybody', the.changeTerms, { recovery: 1, inheritance: 7 }),
+    on('everybody', the.changeTerms, { recovery: 7, inheritance: 7 }),
     on('Ada', the.claimAsOwner, { by: 'one', first: 0 } as const),
     on('G1', the.jumpClock, { days: 400 }),
     concludeClaims,

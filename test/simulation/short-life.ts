@@ -78,7 +78,7 @@ const byThief = (each: Command): Command => ({
 /** The defaults matter only to a claim on an item that has no waiting period of its own. */
 const SHORTEN_DEFAULTS: typeof the.changeTerms = {
   ...the.changeTerms,
-  args: fc.constant({ recovery: 1, inheritance: 7 }),
+  args: fc.constant({ recovery: 7, inheritance: 7 }),
   targets: (life, days) =>
     life.openClaims.length > 0 && life.items.some(({ policies }) => policies.at(-1)!.will?.waitingDays === null)
       ? the.changeTerms.targets(life, days)

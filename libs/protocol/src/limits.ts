@@ -29,8 +29,8 @@ export const LIMITS = Object.freeze({
   rehearsalsPerKey: 250,
   /** Maximum number of guesses that q guardians can allow with unlocks. */
   guessLimitMaximum: 30,
-  /** Default delay between certificate and release on the recovery path, in seconds. */
-  recoveryDelaySeconds: 24 * 3600,
+  /** Default delay between certificate and release on the recovery path, in seconds. Only a trial federation or an owner can set less. */
+  recoveryDelaySeconds: 7 * DAY,
   /** Default waiting period on the inheritance path, in seconds. */
   inheritanceWaitingSeconds: 30 * 24 * 3600,
   /** Time from q overrides until the owner key loses its rights in a recovery, in seconds. */

@@ -73,7 +73,7 @@ export function withTerms(
 ): TestFederation {
   const { membership, config } = federation;
   const { name = membership.name, number = 1 } = terms;
-  const policies = { ...membership.policies, ...terms.policies };
+  const { trial: _trial, ...policies } = { ...membership.signedPolicies, ...terms.policies };
   const votes = quorumOf(federation).map(({ index }) =>
     signAsGuardian(federation, index, 'federation-terms', { configId: config.id, number, name, policies }),
   );

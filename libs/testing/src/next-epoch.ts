@@ -78,7 +78,7 @@ export function agreeConfig(federation: TestFederation, choices: EpochChoices = 
     previous: before.id,
     recoverThreshold,
     approvalThreshold: choices.approvalThreshold ?? recoverThreshold,
-    policies: membership.policies,
+    policies: membership.signedPolicies,
     guardians: guardians.map(({ index, card }) => ({ index, card: card.text })),
     ...(choices.afterTheft && { afterTheft: true }),
   };

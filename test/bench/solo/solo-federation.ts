@@ -38,7 +38,7 @@ export async function foundSolo(world: World, database: 'sqlite' | 'postgresql' 
   try {
     const [own = ''] = await collectCards([node]);
     const cards = [own, ...peers.guardians.map(({ bundle }) => encodeCardBundle(bundle))];
-    const policies = { openEnrolment: true, recoveryDelaySeconds: 0, payloadBytes: 1024 * 1024 };
+    const policies = { openEnrolment: true, recoveryDelaySeconds: 0, payloadBytes: 1024 * 1024, trial: true } as const;
     const { configId } = await propose(node, cards, { name: 'Bench', policies });
     await untilSealed([node], configId);
     // A proposer fetches its peers' keys only after sealing.

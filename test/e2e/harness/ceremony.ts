@@ -1,4 +1,4 @@
-import type { FederationPolicies, PreflightFailure } from '@wardkeep/protocol/internal';
+import { type FederationPolicies, LIMITS, type PreflightFailure } from '@wardkeep/protocol/internal';
 import type { GuardianNode } from './guardian-node.js';
 import { waitFor } from './wait.js';
 
@@ -33,8 +33,10 @@ export async function propose(
   plan: FoundingPlan = {},
 ): Promise<ShownProposal> {
   const { name = 'Valley mint', ...rest } = plan;
-  // No delay unless a test is about it: nobody has a day to wait.
-  const policies = { recoveryDelaySeconds: 0, ...plan.policies };
+  // No delay unless a test is about it: nobody has a week to wait. Only a trial can wait less.
+  const { recoveryDelaySeconds = 0 } = plan.policies ?? {};
+  const isTrial = recoveryDelaySeconds < LIMITS.recoveryDelaySeconds;
+  const policies = { ...plan.policies, recoveryDelaySeconds, ...(isTrial && { trial: true }) };
   return node.post('/admin/v1/federation/propose', { ...rest, name, cards, policies });
 }
 

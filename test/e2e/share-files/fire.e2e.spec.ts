@@ -126,7 +126,7 @@ describeWith(['rclone'], 'when all nodes are destroyed after a year', () => {
     }
     impostor = await claim(owners[1]!);
     await untilWarned(1);
-    await pass(4 * DAY);
+    await pass(8 * DAY);
     await untilReleasable(impostor);
     await renew(0);
     await enrol();

@@ -6,7 +6,7 @@ import { command, EVERYBODY } from './command.js';
 export const changeTerms = command({
   name: 'change-terms',
   weight: 6,
-  args: fc.record({ recovery: fc.constantFrom<number>(1, 5, 25), inheritance: fc.constantFrom<number>(7, 30, 90) }),
+  args: fc.record({ recovery: fc.constantFrom<number>(7, 12, 25), inheritance: fc.constantFrom<number>(7, 30, 90) }),
   targets({ reshare, federation }, { recovery, inheritance }) {
     const old = federation.history.terms.at(-1)!;
     return reshare === null && (old.recovery !== recovery || old.inheritance !== inheritance) ? EVERYBODY : [];

@@ -21,6 +21,7 @@ const PAUSE = 7 * DAY;
 const LONG_SILENCE = 400 * DAY;
 const LONGEST_WAIT = 365 * DAY;
 const NEWCOMERS_WARNING = 7 * DAY;
+const SHORTEST_DEFAULT_DAYS = 7;
 const SHORTEST_WITHOUT_PHRASE = 30 * DAY;
 const CONTINUED = 7 * DAY;
 const AFTER_FIRE = 7 * DAY;
@@ -33,7 +34,8 @@ function periodOf(reading: Reading): number {
     const chosen = claim.kind === 'recovery' ? policy.delayDays : policy.will === null ? 0 : policy.will.waitingDays;
     // Room: a default that changed after she had replaced this policy may bind or not.
     const replacedAt = bound === 'latest' ? Infinity : (item.policies.find(({ at }) => at > policy.at)?.at ?? Infinity);
-    return chosen ?? Math.max(0, ...terms.filter(({ at }) => at < replacedAt).map((each) => each[claim.kind]));
+    const defaults = terms.filter(({ at }) => at < replacedAt).map((each) => each[claim.kind]);
+    return chosen ?? Math.max(SHORTEST_DEFAULT_DAYS, ...defaults);
   };
   const days = bindingPolicies(reading).map(daysOf);
   const shortest = claim.kind === 'inheritance' && item.form === 'no-phrase' ? SHORTEST_WITHOUT_PHRASE : 0;

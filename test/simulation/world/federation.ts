@@ -43,7 +43,7 @@ export class Federation {
     readonly site: Site,
   ) {
     this.size = SIZES[size];
-    this.history = { configs: [], outages: [], terms: [{ at: 0, recovery: 1, inheritance: 30 }] };
+    this.history = { configs: [], outages: [], terms: [{ at: 0, recovery: 7, inheritance: 30 }] };
   }
 
   /** The suite that the current config must have. */

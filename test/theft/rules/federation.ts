@@ -8,7 +8,7 @@ import { ROOT } from '#scripts/processes.mjs';
 // The package's index loads only under Jest.
 const { buildFederation } = await import(pathToFileURL(join(ROOT, 'libs/testing/dist/federation.js')).href);
 await cryptoReady();
-const policies = { recoveryDelaySeconds: 86_400, inheritanceWaitingSeconds: 30 * 86_400 };
+const policies = { recoveryDelaySeconds: 7 * 86_400, inheritanceWaitingSeconds: 30 * 86_400 };
 const federation = buildFederation({ guardians: 3, policies });
 
 export const MEMBERSHIP: Membership = federation.membership;

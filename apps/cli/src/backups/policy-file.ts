@@ -30,7 +30,7 @@ export const POLICY_HELP = `The policy file is JSON. Every section is optional:
       "notBefore": "2027-06-01",     earliest release date
       "approvals": 3                 number of guardians who must approve
     },
-    "recovery": { "waiting": "2 days", "approvals": 3, "heirs": false },
+    "recovery": { "waiting": "14 days", "approvals": 3, "heirs": false },
     "owner": { "contact": "+41 44 555 02 02", "mail": "anna@example.org", "language": "en" },
     "informed": [{ "name": "My sister Eva", "contact": "+41 44 555 03 03" }],
     "facts": "details that distinguish you from namesakes: birthplace, address, relatives",

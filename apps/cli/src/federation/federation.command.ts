@@ -15,11 +15,12 @@ const PROPOSE_OPTIONS = {
   '--card-file <file...>': "guardians' cards in index order, one per line (- for stdin)",
   '--recover-threshold <t>': 'number of shares needed to reconstruct a key (default: a majority)',
   '--approval-threshold <q>': 'number of approvals that a claim needs (default: the recovery threshold)',
-  '--delay <seconds>': 'waiting time after a recovery claim is approved (default: one day)',
+  '--delay <seconds>':
+    'waiting time after a recovery claim is approved (default, and the least outside a trial: 7 days)',
   '--inheritance-waiting <seconds>': 'waiting time for inheritance claims (default: 30 days)',
   '--payload-bytes <bytes>': 'maximum size of one backup (default: 16 MiB)',
   '--open-enrolment': 'allow enrolment without an invite',
-  '--trial': 'create a trial federation, whose inheritance waiting time may be minutes; cannot be changed later',
+  '--trial': 'create a trial federation, whose waiting times may be minutes; cannot be changed later',
 } as const;
 
 export function addFederationCommands(program: Command, session: Session): void {

@@ -26,7 +26,7 @@ export function addTermsCommands(group: Command, session: Session): void {
     options: {
       ...DIR_OPTION,
       '--name <name>': 'name of the federation',
-      '--delay <seconds>': 'waiting time after a recovery claim is approved',
+      '--delay <seconds>': 'waiting time after a recovery claim is approved (at least 7 days outside a trial)',
       '--inheritance-waiting <seconds>': 'waiting time for inheritance claims',
       '--payload-bytes <bytes>': 'maximum size of one backup',
       '--enrolment <who>': 'who can enrol: open (anyone) or invite',

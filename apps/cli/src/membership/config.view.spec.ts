@@ -26,7 +26,7 @@ describe('when a federation is a trial', () => {
   };
 
   it('shows the TRIAL warning, which other federations do not get', () => {
-    expect(linesOf({ trial: true })).toContain('TRIAL: the inheritance waiting time may be only minutes');
+    expect(linesOf({ trial: true })).toContain('TRIAL: waiting times may be only minutes');
     expect(linesOf({})).not.toContain('TRIAL');
   });
 });

@@ -45,7 +45,7 @@ export function sizeAdviceLines({ guardians, recoverThreshold, approvalThreshold
   ];
 }
 
-export const TRIAL = 'TRIAL: the inheritance waiting time may be only minutes. Do not store real secrets here.';
+export const TRIAL = 'TRIAL: waiting times may be only minutes. Do not store real secrets here.';
 
 function policyLines(policies: FederationPolicies): string[] {
   const { recoveryDelaySeconds, inheritanceWaitingSeconds, openEnrolment, payloadBytes, trial } = policies;

@@ -54,8 +54,15 @@ const digestOf = (text: string): Uint8Array => sha256(utf8(text));
 export const keyOf = (name: string): SigningKey => signingKeyPairFromSeed(digestOf(`key ${name}`));
 export const textOf = (key: SigningKey): string => encodeBase64url(key.publicKey);
 
+/** Only a trial lets a recovery wait as little as {@link DELAY}. */
 const CHOICES: FederationChoices = {
-  policies: { openEnrolment: true, recoveryDelaySeconds: DELAY / 1000, payloadBytes: 65_536 },
+  policies: {
+    trial: true,
+    openEnrolment: true,
+    recoveryDelaySeconds: DELAY / 1000,
+    inheritanceWaitingSeconds: 7 * 86_400,
+    payloadBytes: 65_536,
+  },
 };
 export const foundingEpoch = builtOnce(() => buildFederation(CHOICES));
 /** The epochs on which suites run. */

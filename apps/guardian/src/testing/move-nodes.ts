@@ -60,7 +60,7 @@ export async function agreeOnNext(before: Nodes, after: Nodes): Promise<SealedCo
     previous: current.id,
     recoverThreshold: t,
     approvalThreshold: t,
-    policies: membership.policies,
+    policies: membership.signedPolicies,
     guardians,
   };
   const keys = [...old, ...[...after.values()].map((node) => keyOf(node, epoch))];

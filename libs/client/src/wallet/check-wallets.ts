@@ -22,7 +22,7 @@ import { hasPhrase } from './update-wallet.js';
 
 /**
  * Finishes pending work, runs a check-up, and returns what the user must be shown, most urgent first. Call it whenever
- * the app starts or returns to the foreground: a claim may wait only a day, so a check-up is always due. Do not block the
+ * the app starts or returns to the foreground: a claim may wait only days, so a check-up is always due. Do not block the
  * app on it, because silent guardians take a while to time out.
  *
  * Offline, it returns what the device knows and an `unchecked` notice. It never vetoes or checks in by itself.

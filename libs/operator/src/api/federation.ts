@@ -1,6 +1,7 @@
 /** Admin API schemas for the federation's status and its founding ceremony. */
 import * as z from 'zod';
 import {
+  DELAY_TOO_SHORT,
   envelopeTextField,
   federationPolicies,
   federationTerms,
@@ -9,6 +10,7 @@ import {
   lineField,
   manifest,
   type ReadonlyView,
+  shortestRecoveryDelay,
   statementIdField,
   termsPolicies,
   timestampField,
@@ -41,15 +43,20 @@ export const cardResponse = z.object({
 export type CardResponse = ReadonlyView<z.infer<typeof cardResponse>>;
 
 /** A proposal's policies. Omitted ones take the protocol's defaults. */
-const proposalPolicies = z.strictObject({
-  openEnrolment: federationPolicies.shape.openEnrolment.default(false),
-  recoveryDelaySeconds: federationPolicies.shape.recoveryDelaySeconds.default(LIMITS.recoveryDelaySeconds),
-  inheritanceWaitingSeconds: federationPolicies.shape.inheritanceWaitingSeconds.default(
-    LIMITS.inheritanceWaitingSeconds,
-  ),
-  payloadBytes: federationPolicies.shape.payloadBytes.default(LIMITS.payloadBytes),
-  trial: federationPolicies.shape.trial,
-});
+const proposalPolicies = z
+  .strictObject({
+    openEnrolment: federationPolicies.shape.openEnrolment.default(false),
+    recoveryDelaySeconds: federationPolicies.shape.recoveryDelaySeconds.default(LIMITS.recoveryDelaySeconds),
+    inheritanceWaitingSeconds: federationPolicies.shape.inheritanceWaitingSeconds.default(
+      LIMITS.inheritanceWaitingSeconds,
+    ),
+    payloadBytes: federationPolicies.shape.payloadBytes.default(LIMITS.payloadBytes),
+    trial: federationPolicies.shape.trial,
+  })
+  .refine((policies) => policies.recoveryDelaySeconds >= shortestRecoveryDelay(policies), {
+    path: ['recoveryDelaySeconds'],
+    error: DELAY_TOO_SHORT,
+  });
 
 /** POST /admin/v1/federation/propose */
 export const proposeRequest = z.strictObject({

@@ -1,4 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
+import { FIRST } from '../membership/members.fixture.js';
 import { DAY, START, Story, willFor } from './story.fixture.js';
 
 const VETOED = 'CLAIM_VETOED';
@@ -6,6 +7,24 @@ const SUPERSEDED = 'BACKUP_SUPERSEDED';
 const EXPIRED = 'CLAIM_EXPIRED';
 const delayOf = (days: number) => ({ recovery: { delaySeconds: days * 86_400 } });
 const twoItems = () => new Story().enrol('a').enrol('b');
+
+describe('a real federation whose stored terms give a recovery one day', () => {
+  const real = () => Object.assign(new Story(), { membership: FIRST.membership });
+
+  it('makes a recovery wait seven days, unless she chose less', () => {
+    const story = real().enrol('a').enrol('b', 'phone', delayOf(1)).enrol('c', 'phone', delayOf(9));
+    expect(story.claim().approve().outlook()).toEqual({ a1: 7, b1: 1, c1: 9 });
+    expect(story.reshare().claim().approve().outlook()).toEqual({ a1: 7, b1: 1, c1: 9 });
+  });
+
+  it('moves the expiry of a claim that was stored with the shorter wait', () => {
+    const claim = real().enrol('a').claim().approve();
+    claim.changes = { stored: { status: 'approved', expiresAt: START + 31 * DAY } };
+    claim.story.wait(36);
+    expect(claim.derive().state).toMatchObject({ status: 'approved', expiresAt: START + 37 * DAY });
+    expect(claim.outlook()).toEqual({ a1: 7 });
+  });
+});
 
 describe('promise 1: her conditions', () => {
   it.each(['stage', 'change'] as const)('keeps a will after a policy without heirs that came by %s', (how) => {

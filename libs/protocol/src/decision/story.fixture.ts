@@ -1,5 +1,5 @@
 /** Builds the records of one identity as guardian 1 of a 3-of-5 federation stores them, without signatures. */
-import { FIRST, guardianStatement, ISSUED_AT } from '../membership/members.fixture.js';
+import { FIRST, foundedFederation, guardianStatement, ISSUED_AT } from '../membership/members.fixture.js';
 import { Membership } from '../membership/membership.js';
 import type { ClaimedVersion } from './claimed-versions.js';
 import { datedOverridesOf } from './theft/dated-overrides.js';
@@ -45,9 +45,12 @@ function statementAt(issuedAt: number): string {
   return dated.get(issuedAt)!;
 }
 
+/** A recovery waits one day here, which keeps stories short. Only a trial allows that. */
+const TRIAL = foundedFederation(5, { policies: { ...FIRST.config.policies, trial: true } }).membership;
+
 export class Story {
   now = START;
-  membership = FIRST.membership;
+  membership = TRIAL;
   self: number | null = 1;
   /** The death that guardians certify. By default, it is on the day on which a claim opens. */
   diedAt: number | null = null;
@@ -144,7 +147,7 @@ export class Story {
   }
 
   changeTerms(changes: object, guardians = QUORUM, number = (this.membership.terms?.number ?? 0) + 1): this {
-    const policies = { ...this.membership.policies, ...changes };
+    const policies = { ...this.membership.signedPolicies, ...changes };
     const body: Unsigned = { configId: this.membership.current.id, number, name: '', policies };
     this.termsVotes.push(...guardians.map((index) => ({ vote: { by: this.by(index), body }, knownAt: this.now })));
     const isAgreed = this.termsVotes.filter(({ vote }) => vote.body.number === number).length >= QUORUM.length;
@@ -158,7 +161,7 @@ export class Story {
     const config: Unsigned = {
       ...{ ...current, epoch, id: `config ${epoch}`, statement: { body: { afterTheft } } },
       guardians: [1, 2, 3, 4, 6].map((index) => ({ index })),
-      policies: { ...this.membership.policies, ...policies },
+      policies: { ...this.membership.signedPolicies, ...policies },
     };
     const certificate: Unsigned = { proof: [2 * START, 1, this.now].map(statementAt) };
     const key = JSON.stringify([epoch, this.now, afterTheft, config.policies]);

@@ -46,7 +46,8 @@ describe('when a membership has several configs', () => {
   it('has sizes, name and policies of the config in force', () => {
     expect(SECOND.membership.size.toString()).toBe('4-of-6');
     expect(FIRST.membership.size.toString()).toBe('3-of-5');
-    expect(SECOND.membership.policies).toEqual(SECOND.config.policies);
+    expect(SECOND.membership.signedPolicies).toEqual(SECOND.config.policies);
+    expect(SECOND.membership.policies).toEqual({ ...SECOND.config.policies, recoveryDelaySeconds: 7 * 86_400 });
     expect([hasGuardian(FIRST.config, 2), hasGuardian(SECOND.config, 2)]).toEqual([true, false]);
   });
 

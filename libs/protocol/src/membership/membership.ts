@@ -1,7 +1,7 @@
 /** The config chain, acknowledged instances and terms as one immutable value (docs/protocol/membership.md). */
 import { ProtocolError } from '../errors.js';
 import type { FederationId, StatementId } from '../statements/fields.js';
-import type { FederationPolicies } from '../statements/membership.js';
+import { enforcedPolicies, type FederationPolicies } from '../statements/membership.js';
 import type { Guardian, SealedConfig } from './config.js';
 import type { FederationSize, GuardianIndex } from './federation-size.js';
 import type { Memory } from './memory.js';
@@ -126,8 +126,14 @@ export class Membership {
     return this.terms?.name ?? this.current.name;
   }
 
+  /** The policies that guardians enforce, and that apps show. */
   get policies(): FederationPolicies {
-    return this.terms?.policies ?? this.current.policies;
+    return enforcedPolicies(this.signedPolicies);
+  }
+
+  /** The policies as guardians signed them, which a reshare carries over. Terms change all but `trial`. */
+  get signedPolicies(): FederationPolicies {
+    return { ...this.current.policies, ...this.terms?.policies };
   }
 
   findEpoch(epoch: number): SealedConfig | null {

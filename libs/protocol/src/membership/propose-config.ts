@@ -87,7 +87,7 @@ export function proposeSuccessor(
   membership: Membership,
   { index, generation, key }: GuardianSigner,
 ): ProposedSuccessor {
-  const { current, federationId, name, policies } = membership;
+  const { current, federationId, name, signedPolicies } = membership;
   const body = {
     type: 'federation-config',
     version: 1,
@@ -96,8 +96,7 @@ export function proposeSuccessor(
     generation,
     name,
     previous: current.id,
-    // Terms have no `trial`.
-    policies: { ...policies, ...(current.policies.trial === true && { trial: true }) },
+    policies: signedPolicies,
     guardians: guardians
       .toSorted((a, b) => a.index - b.index)
       .map((guardian) => ({ index: guardian.index, card: guardian.card.text })),

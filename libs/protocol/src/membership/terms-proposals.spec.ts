@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { EPOCHS, guardianStatement } from './members.fixture.js';
+import { EPOCHS, foundedFederation, guardianStatement } from './members.fixture.js';
 import {
   findTerms,
   listTermsProposals,
@@ -10,7 +10,7 @@ import {
 } from './terms.js';
 
 describe.each(EPOCHS)('when terms are proposed in epoch $epoch', ({ config, membership, indexes }) => {
-  const { policies } = config;
+  const { policies } = membership;
   const q = config.size.approvalThreshold;
   const vote = (index: number, number: number, name: string, issuedAt = 1_760_000_000_000 + index): TermsVote => {
     const fields = { configId: config.id, number, name, policies, issuedAt };
@@ -71,9 +71,16 @@ describe.each(EPOCHS)('when terms are proposed in epoch $epoch', ({ config, memb
     expect(termsDecision(harbour, own, membership)).toEqual({ allowed: true, isSigned: true });
     expect(termsDecision({ ...harbour, number: 2 }, own, membership)).toMatchObject({ isSigned: false });
     expect(termsDecision({ ...harbour, name: 'Quay' }, own, membership)).toMatchObject({ code: 'TERMS_RIVAL_SIGNED' });
-    const stricter = { ...policies, recoveryDelaySeconds: 1 };
+    const stricter = { ...policies, recoveryDelaySeconds: 9 * 86_400 };
     const rival = termsDecision({ ...harbour, policies: stricter }, own, membership);
     expect(rival).toMatchObject({ code: 'TERMS_RIVAL_SIGNED' });
+  });
+
+  it('gives TERMS_DELAY_TOO_SHORT for a recovery of less than seven days, except in a trial', () => {
+    const hasty = { ...harbour, policies: { ...policies, recoveryDelaySeconds: 7 * 86_400 - 1 } };
+    expect(termsDecision(hasty, [], membership)).toMatchObject({ code: 'TERMS_DELAY_TOO_SHORT' });
+    const trial = foundedFederation(3, { policies: { ...policies, trial: true } });
+    expect(termsDecision(hasty, [], trial.membership)).toMatchObject({ allowed: true });
   });
 
   it('gives TERMS_OUTDATED for a number no higher than that of the terms in force', () => {

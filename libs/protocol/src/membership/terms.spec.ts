@@ -23,7 +23,7 @@ describe.each(EPOCHS)('when guardians change the terms in epoch $epoch', (federa
     expect(terms.proof).toHaveLength(q);
     const changed = membership.with({ terms });
     expect([membership.name, changed.name]).toEqual(['Lighthouse', 'Harbour']);
-    expect(membership.policies).toEqual(config.policies);
+    expect(membership.signedPolicies).toEqual(config.policies);
   });
 
   it('adopts nothing with q − 1 votes, even with duplicates', () => {

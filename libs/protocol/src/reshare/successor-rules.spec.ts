@@ -16,7 +16,7 @@ const membershipOf = (...configs: ReturnType<typeof configOf>[]) =>
     chain: configs.map((config) => ({ config })),
     current: configs.at(-1),
     name: 'Lighthouse',
-    policies: POLICIES,
+    signedPolicies: POLICIES,
   }) as unknown as Membership;
 
 describe('successorEpochs', () => {

@@ -83,7 +83,7 @@ export function successorDecision(
   // The reverse only adds minimum waits.
   if (successor.policies.trial === true && membership.current.policies.trial !== true)
     return invalid('this reshare would make the federation a trial, without minimum waiting periods');
-  if (termsOf(successor) !== termsOf(membership))
+  if (termsOf(successor) !== termsOf({ name: membership.name, policies: membership.signedPolicies }))
     return invalid('this reshare does not keep the name and policies that are in force');
   const used = usedIndexes(membership);
   const joining = successor.guardians.filter(({ index }) => !hasGuardian(membership.current, index));

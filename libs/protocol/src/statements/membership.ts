@@ -52,7 +52,7 @@ export const urlAnnouncement = defineStatement(
 export const federationPolicies = z.strictObject({
   /** Whether owners may enrol without an invite token. */
   openEnrolment: z.boolean(),
-  /** Default delay of the recovery path, in seconds. */
+  /** Default delay of the recovery path, in seconds. Outside trials, less than seven days counts as seven days. */
   recoveryDelaySeconds: z
     .int()
     .min(0)
@@ -72,6 +72,16 @@ export type FederationPolicies = z.infer<typeof federationPolicies>;
  * The policies that terms can change. `trial` is excluded: a real federation never becomes a trial, nor the reverse.
  */
 export const termsPolicies = federationPolicies.omit({ trial: true });
+
+/** The shortest default delay of a recovery that a federation can set, in seconds. An owner can choose less (promise 2). */
+export const shortestRecoveryDelay = ({ trial }: Pick<FederationPolicies, 'trial'>): number =>
+  trial === true ? 0 : LIMITS.recoveryDelaySeconds;
+
+/** Signed policies as guardians enforce them. Stored configs and terms may have a delay that is too short. */
+export const enforcedPolicies = (signed: FederationPolicies): FederationPolicies => ({
+  ...signed,
+  recoveryDelaySeconds: Math.max(signed.recoveryDelaySeconds, shortestRecoveryDelay(signed)),
+});
 
 /**
  * The guardians, thresholds and policies of one epoch. Signed by all of its guardians and by at least q of the previous

@@ -8,7 +8,7 @@ export function useTermsFacts(): (terms: TermsContent) => (readonly [label: stri
   const format = useFormat();
   return ({ name, policies }) => [
     [t('propose.name'), name],
-    [t('propose.recoveryHours'), format.duration(policies.recoveryDelaySeconds * 1000)],
+    [t('propose.recoveryDays'), format.duration(policies.recoveryDelaySeconds * 1000)],
     [t('propose.inheritanceDays'), format.duration(policies.inheritanceWaitingSeconds * 1000)],
     [t('propose.payloadMebibytes'), format.bytes(policies.payloadBytes)],
     [t('config.enrolment'), t(policies.openEnrolment ? 'config.enrolmentOpen' : 'config.enrolmentInvite')],

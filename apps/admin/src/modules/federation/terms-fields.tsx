@@ -5,13 +5,12 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { NumberField } from '../../shell/number-field.js';
 
-const HOUR = 3600;
-const DAY = 24 * HOUR;
+const DAY = 86_400;
 const MIB = 1024 * 1024;
 
 export interface TermsDraft {
   readonly name: string;
-  readonly recoveryHours: number | string;
+  readonly recoveryDays: number | string;
   readonly inheritanceDays: number | string;
   readonly payloadMebibytes: number | string;
   readonly openEnrolment: boolean;
@@ -19,7 +18,7 @@ export interface TermsDraft {
 
 export const draftOf = ({ name, policies }: TermsContent): TermsDraft => ({
   name,
-  recoveryHours: policies.recoveryDelaySeconds / HOUR,
+  recoveryDays: policies.recoveryDelaySeconds / DAY,
   inheritanceDays: policies.inheritanceWaitingSeconds / DAY,
   payloadMebibytes: policies.payloadBytes / MIB,
   openEnrolment: policies.openEnrolment,
@@ -29,7 +28,7 @@ export const termsOf = (draft: TermsDraft): TermsContent => ({
   name: draft.name.trim(),
   policies: {
     openEnrolment: draft.openEnrolment,
-    recoveryDelaySeconds: Math.round(Number(draft.recoveryHours) * HOUR),
+    recoveryDelaySeconds: Math.round(Number(draft.recoveryDays) * DAY),
     inheritanceWaitingSeconds: Math.round(Number(draft.inheritanceDays) * DAY),
     payloadBytes: Math.round(Number(draft.payloadMebibytes) * MIB),
   },
@@ -38,7 +37,7 @@ export const termsOf = (draft: TermsDraft): TermsContent => ({
 /** Maps schema errors to form fields. */
 export const termsFaults = (faults: Readonly<Record<string, string>>): Record<string, string | undefined> => ({
   name: faults.name,
-  recoveryHours: faults['policies.recoveryDelaySeconds'],
+  recoveryDays: faults['policies.recoveryDelaySeconds'],
   inheritanceDays: faults['policies.inheritanceWaitingSeconds'],
   payloadMebibytes: faults['policies.payloadBytes'],
 });
@@ -55,13 +54,13 @@ interface Props {
 export function TermsFields({ form, children }: Props): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
-  // Spells out the typed durations, so that a fraction such as 0.01 hours is not misread.
+  // Spells out the typed durations, so that a fraction such as 0.01 days is not misread.
   const spans = {
-    recoveryTime: format.duration(Number(form.values.recoveryHours) * HOUR * 1000),
+    recoveryTime: format.duration(Number(form.values.recoveryDays) * DAY * 1000),
     inheritanceTime: format.duration(Number(form.values.inheritanceDays) * DAY * 1000),
   };
   const numbers = [
-    ['recoveryHours', ` ${t('propose.hours')}`],
+    ['recoveryDays', ` ${t('propose.days')}`],
     ['inheritanceDays', ` ${t('propose.days')}`],
     ['payloadMebibytes', ' MiB'],
   ] as const;

@@ -81,7 +81,8 @@ describeOnBothEngines('when a signer reaches the bound of a statement type', (da
       'federation-terms',
       256,
       () => {
-        const { id: configId, policies } = node.config;
+        const configId = node.config.id;
+        const { trial: _trial, ...policies } = node.config.policies;
         return as('federation-terms', (at) => ({ configId, policies, number: at + 1, name: 'Another mint' }));
       },
     ],

@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { ConfigHistoryResponse, ConfigView, ProposalView } from '@wardkeep/operator';
 import {
   cardVersionOf,
+  enforcedPolicies,
   findKemDigest,
   fingerprintOf,
   type Guardian,
@@ -113,7 +114,7 @@ export function viewConfig(
     name,
     recoverThreshold,
     approvalThreshold,
-    policies,
+    policies: enforcedPolicies(policies),
     guardians,
     suite: suiteOf(config),
     fingerprint,

@@ -60,8 +60,7 @@ export class FederationStatusService {
     const view = {
       ...(await this.configs.view(membership.current, membership)),
       name: membership.name,
-      // Terms can change every policy except `trial`, which only the config sets.
-      policies: { ...membership.policies, trial: membership.current.policies.trial },
+      policies: membership.policies,
     };
     const self = this.federation.ownPosition(membership).index;
     const others = membership.members.filter(({ guardian }) => contacted.includes(guardian.index));

@@ -37,7 +37,7 @@ const inForce = async (name: string) => {
 describe('when a guardian proposes new terms (name and policies)', () => {
   it('shows the proposal to peers, and applies it once q guardians have signed it', async () => {
     const { policies } = await rulesOf(first);
-    const slower = { ...policies, recoveryDelaySeconds: 7200 };
+    const slower = { ...policies, recoveryDelaySeconds: 14 * 86_400 };
     const { body } = await sign(first, 'Harbour mint', { policies: slower });
     const [proposal] = body.proposals as TermsProposalView[];
     expect(proposal).toMatchObject({ number: 1, name: 'Harbour mint', policies: slower, signedBy: [1] });
@@ -50,6 +50,12 @@ describe('when a guardian proposes new terms (name and policies)', () => {
     expect(await proposalsOn(first)).toEqual([]);
     const { code } = await third.admin('POST', '/invites', {});
     expect(parseInvite(code).federationName).toBe('Harbour mint');
+  });
+
+  it('throws TERMS_DELAY_TOO_SHORT for a recovery of less than seven days, and signs nothing', async () => {
+    const policies = { ...(await rulesOf(first)).policies, recoveryDelaySeconds: 86_400 };
+    expect(await codeOf(sign(first, 'Hasty mint', { policies }))).toBe('TERMS_DELAY_TOO_SHORT');
+    expect(await proposalsOn(first)).toEqual([]);
   });
 
   it('signs and audits the same terms once for concurrent requests', async () => {

@@ -18,6 +18,8 @@ import { StatementService } from '../statements/statement.service.js';
 import { StatementRepository } from '../statements/statement.repository.js';
 
 const reject = defineProblems({
+  /** Outside a trial, the terms give a recovery a default delay of less than seven days. */
+  TERMS_DELAY_TOO_SHORT: 422,
   /** The proposal's number is not above that of the terms in force. */
   TERMS_OUTDATED: 409,
   /** This guardian has signed different terms with the same number. */
@@ -49,7 +51,7 @@ export class TermsService {
   /**
    * Votes for terms as this guardian, and returns {@link list}. A request without a number proposes. Idempotent.
    *
-   * @throws ProblemError TERMS_OUTDATED, TERMS_RIVAL_SIGNED, NOT_ACTING, NOT_SEALED, FEDERATION_MOVED.
+   * @throws ProblemError TERMS_DELAY_TOO_SHORT, TERMS_OUTDATED, TERMS_RIVAL_SIGNED, NOT_ACTING, NOT_SEALED, FEDERATION_MOVED.
    */
   async sign(operator: OperatorCaller, { number: chosen, name, policies }: TermsRequest): Promise<TermsProposal[]> {
     await this.readiness.ensure();

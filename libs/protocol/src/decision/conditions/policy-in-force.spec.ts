@@ -19,8 +19,8 @@ describe.each(EPOCHS)('the recovery policy in force in epoch $epoch', ({ members
     policyInForce(policies, membership, openedOnDay * DAY);
 
   it("defaults to the federation's delay, and clamps approvals between q and n", () => {
-    expect(inForce([], 0)).toEqual({ delaySeconds: 86_400, approvals: 0, heirs: true });
-    expect(inForce([known(1, 0, {})], 1)).toMatchObject({ delaySeconds: 86_400 });
+    expect(inForce([], 0)).toEqual({ delaySeconds: 7 * 86_400, approvals: 0, heirs: true });
+    expect(inForce([known(1, 0, {})], 1)).toMatchObject({ delaySeconds: 7 * 86_400 });
     const needed = (approvals?: number) =>
       config.size.effectiveApprovals(inForce([known(1, 0, approvals === undefined ? {} : { approvals })], 1).approvals);
     expect(needed()).toBe(q);
@@ -77,7 +77,7 @@ describe.each(EPOCHS)('the recovery policy in force in epoch $epoch', ({ members
           ({ delay }, at) =>
             !changes.slice(at + 1).some((later) => later.day + (later.delay < delay ? 7 : 0) <= opened),
         );
-        const strictest = changes.length === 0 ? 86_400 : Math.max(...counted.map(({ delay }) => delay));
+        const strictest = changes.length === 0 ? 7 * 86_400 : Math.max(...counted.map(({ delay }) => delay));
         expect(inForce(policies, opened).delaySeconds).toBe(strictest);
       }),
     );
@@ -100,14 +100,19 @@ describe.each(EPOCHS)('the recovery policy in force in epoch $epoch', ({ members
 });
 
 describe('when guardians have changed the terms of the federation', () => {
-  it('uses the changed terms as the default policy', () => {
+  it.each([
+    [9, 9],
+    [7, 7],
+    [6, 7],
+    [0, 7],
+  ])('takes terms of %i days as a default of %i days', (signed, enforced) => {
     const { config, membership, indexes } = SECOND;
-    const policies = { ...config.policies, recoveryDelaySeconds: 7 };
+    const policies = { ...config.policies, recoveryDelaySeconds: signed * 86_400 };
     const fields = { configId: config.id, number: 1, name: config.name, policies };
     const votes = indexes.map((index) =>
       verifyTermsVote(guardianStatement(config, index, 'federation-terms', fields), membership),
     );
     const changed = membership.with({ terms: findTerms(votes, membership) });
-    expect(policyInForce([], changed, 0).delaySeconds).toBe(7);
+    expect(policyInForce([], changed, 0).delaySeconds).toBe(enforced * 86_400);
   });
 });

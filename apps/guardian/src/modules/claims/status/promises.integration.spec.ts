@@ -123,10 +123,10 @@ describeOnBothEngines('when a node derives an owner’s state from its records',
     const slow = await ada.addItem('ada', { delaySeconds: 20 * 86_400 });
     const built = await node.openClaim();
     await node.approve(built.claim.id, 0);
-    const policies = { ...node.config.policies, recoveryDelaySeconds: 0 };
+    const { trial, ...policies } = { ...node.config.policies, recoveryDelaySeconds: 0 };
     for (const index of node.quorum)
       await node.takeAs(index, 'federation-terms', { configId: node.config.id, number: 1, name: 'New', policies });
-    expect((await node.federationService.refresh())?.policies).toEqual(policies);
+    expect((await node.federationService.refresh())?.policies).toEqual({ ...policies, trial });
     expect(await ada.release(built, first)).toBe('DELAY_NOT_OVER');
     node.clock.time += 40 * DAY;
     await node.moveTo({ afterTheft: true, now: node.clock.now() }, first, slow);

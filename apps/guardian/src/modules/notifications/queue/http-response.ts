@@ -1,6 +1,6 @@
 // Decides what the response of a push service or a webhook endpoint means for a message.
 
-/** Longest wait that an endpoint can ask for. It is well below the default recovery delay of one day. */
+/** Longest wait that an endpoint can ask for. It is well below the delay of a recovery. */
 export const MAX_RETRY_AFTER_MS = 6 * 3_600_000;
 /** The pause after an overload status without a usable `Retry-After`. */
 const THROTTLE_MS = 60_000;
