@@ -88,6 +88,35 @@ async function expectVetoed(cli: Cli, thief: Claim, { memorable }: Owner): Promi
   expect(await guess(cli, thief, memorable)).toMatchObject({ code: 'CLAIM_CLOSED' });
 }
 
+async function upgrade(index: number): Promise<void> {
+  const node = federation.at(index);
+  await node.stop();
+  node.plan = { ...node.plan, program: undefined, environment: undefined };
+  await node.start();
+  await node.untilReady();
+}
+
+/** Founds three guardians of the old release, of whom `threshold` decide. */
+async function foundOld(threshold: number): Promise<void> {
+  const release = await buildCommit(OLD_RELEASE);
+  oldVersion = versionOf(release);
+  const preload = lightArgon2Of(release);
+  const environment = { NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ''} --import=${preload}` };
+  const thresholds = { guardians: 3, recoverThreshold: threshold, approvalThreshold: threshold };
+  federation = await RunningFederation.found({
+    ...thresholds,
+    proxied: ALL,
+    program: guardianOf(release),
+    environment,
+  });
+  await import(preload);
+  const { world } = federation;
+  clients = {
+    old: new InProcessCli(release, world.path('old'), environment),
+    new: new InProcessCli(ROOT, world.path('new')),
+  };
+}
+
 const describeWithHistory = hasCommit(OLD_RELEASE) || arePrerequisitesRequired() ? describe : describe.skip;
 
 describeWithHistory(`a federation that upgrades from ${OLD_RELEASE.slice(0, 8)} (needs a full clone)`, () => {
@@ -97,24 +126,8 @@ describeWithHistory(`a federation that upgrades from ${OLD_RELEASE.slice(0, 8)} 
   const meanwhile: Owner[] = [];
 
   beforeAll(async () => {
-    const release = await buildCommit(OLD_RELEASE);
-    oldVersion = versionOf(release);
-    const preload = lightArgon2Of(release);
-    const environment = { NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ''} --import=${preload}` };
     // Three of three, so that no operation succeeds without both the old and the new nodes.
-    const thresholds = { guardians: 3, recoverThreshold: 3, approvalThreshold: 3 };
-    federation = await RunningFederation.found({
-      ...thresholds,
-      proxied: ALL,
-      program: guardianOf(release),
-      environment,
-    });
-    await import(preload);
-    const { world } = federation;
-    clients = {
-      old: new InProcessCli(release, world.path('old'), environment),
-      new: new InProcessCli(ROOT, world.path('new')),
-    };
+    await foundOld(3);
     const owner = await enrol(clients.old);
     early = { owner, claim: await claim(clients.old, owner) };
   });
@@ -123,12 +136,7 @@ describeWithHistory(`a federation that upgrades from ${OLD_RELEASE.slice(0, 8)} 
 
   describe.each([0, 1, 2, 3])('with %i of 3 nodes upgraded', (upgraded) => {
     beforeAll(async () => {
-      if (upgraded === 0) return;
-      const node = federation.at(upgraded);
-      await node.stop();
-      node.plan = { ...node.plan, program: undefined, environment: undefined };
-      await node.start();
-      await node.untilReady();
+      if (upgraded > 0) await upgrade(upgraded);
     });
 
     it.each([
@@ -168,7 +176,13 @@ describeWithHistory(`a federation that upgrades from ${OLD_RELEASE.slice(0, 8)} 
       expect(await clients.new.recover(early.claim.state, early.owner.memorable)).toEqual(early.owner.secrets);
     });
 
-    it('has lost no backup in the reshares of the mixed federation', async () => {
+    it('keeps the backups of the mixed federation, and a veto, through a reshare', async () => {
+      const robbed = await enrol(clients.old);
+      const thief = await claim(clients.old, robbed);
+      expect((await veto(clients.old, robbed, thief)).code).toBeUndefined();
+      await untilStage(federation.nodes, await agreeAll(federation.nodes, { reason: 'routine' }), 'done');
+      for (const node of federation.nodes) await node.untilReady();
+      await expectVetoed(clients.new, thief, robbed);
       expect(meanwhile).toHaveLength(2);
       for (const owner of meanwhile)
         expect(await clients.new.recover((await claim(clients.new, owner)).state, owner.memorable)).toEqual(
@@ -179,6 +193,33 @@ describeWithHistory(`a federation that upgrades from ${OLD_RELEASE.slice(0, 8)} 
     it('has logged no error on any node', () => {
       expect(federation.world.readLogs().match(/^.*"level":"(error|fatal)".*$/gm)).toBeNull();
     });
+  });
+});
+
+describeWithHistory('a guardian who upgrades after the others have signed a new form', () => {
+  beforeAll(() => foundOld(2));
+  afterAll(() => federation?.close());
+
+  it('obeys a later veto meanwhile, and then fetches what it had rejected', async () => {
+    const owner = await enrol(clients.old);
+    const thief = await claim(clients.old, owner);
+    const backupOn = async (index: number) => (await caseOn(federation, index, thief.claimId)).backups[0];
+    for (const index of [1, 2]) await upgrade(index);
+    for (const index of [1, 2]) {
+      const peers = async () => (await federation.at(index).get('/admin/v1/federation')).peers;
+      await waitFor('a second upgraded guardian', async () =>
+        (await peers()).some((peer: Answer) => peer.softwareVersion === versionOf(ROOT)),
+      );
+      const unlock = { manifestId: (await backupOn(index)).manifestId, path: 'recovery', limit: 15 };
+      await federation.at(index).post(`/admin/v1/cases/${thief.claimId}/unlock`, unlock);
+    }
+    federation.proxyAt(3).drop('/v1/statements');
+    await veto(clients.new, owner, thief);
+    await expectVetoed(clients.new, thief, owner);
+    expect((await backupOn(3)).guesses.limit).toBe(10);
+
+    await upgrade(3);
+    await waitFor('the added guesses', async () => (await backupOn(3)).guesses.limit === 15);
   });
 });
 
@@ -220,15 +261,10 @@ function testMixedNodes(owners: Release, claimants: Release): void {
     },
   );
 
-  it(`finishes a reshare that ${claimants === 'new' ? 'a new' : 'an old'} node leads, and keeps a veto through it`, async () => {
-    const owner = await enrol(clients[owners]);
-    const thief = await claim(clients[claimants], owner);
-    expect((await veto(clients[owners], owner, thief)).code).toBeUndefined();
-    const nodes = claimants === 'new' ? federation.nodes : [...federation.nodes].reverse();
-    await untilStage(nodes, await agreeAll(nodes, { reason: 'routine' }), 'done');
-    for (const node of nodes) await node.untilReady();
-    expect((await clients[owners].run('check-up', '--state', owner.state)).backups).toMatchObject([{ healthy: 3 }]);
-    await expectVetoed(clients[claimants], thief, owner);
+  it('refuses a reshare that keeps a guardian who is behind', async () => {
+    await expect(federation.at(1).post('/admin/v1/reshares', { reason: 'routine' })).rejects.toThrow(
+      'GUARDIAN_OUTDATED',
+    );
   });
 }
 
