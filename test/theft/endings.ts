@@ -3,6 +3,7 @@ import { play } from './events.js';
 import { attend, correctReports, overrideForHeirs, overrideHisKeys } from './guardians.js';
 import type { History } from './history.js';
 import { Violation } from './judge.js';
+import { PERMISSION_DAYS } from './permissions.js';
 import { type Claim, dueOf, HER_NAMES, peopleOf, type Person } from './world.js';
 
 /** A day more than the delay of a new heir, the heirs' doubled wait, and their override's delay. */
@@ -36,7 +37,9 @@ async function ownerTakesAllBack(history: History): Promise<void> {
     await overrideAll(claim);
     await judge.requireHerDelay(claim, openedAt);
   }
-  await history.wait(8);
+  await history.wait(PERMISSION_DAYS.recovery - 1);
+  for (const claim of claims.values()) if (truth.permissionsFor(claim).length > 0) await judge.probe(claim);
+  await history.wait(2);
   const claimOf = (item: string): Claim => claims.get(truth.lastVersion(item).name)!;
   const wills = items.filter((item) => truth.lastVersion(item).isWill);
   for (const item of items.filter((each) => !wills.includes(each))) {
@@ -59,7 +62,10 @@ async function ownerTakesAllBack(history: History): Promise<void> {
   judge.served += items.length;
 }
 
-/** Everybody whom some item has named but does not name now claims. The thief also tries her former name alone. */
+/**
+ * Everybody whom some item has named but does not name now claims, and says that he continues the last claim that has a
+ * permission. The thief also tries her former name alone.
+ */
 async function othersTryToInherit(history: History): Promise<void> {
   const { truth, judge } = history;
   const isRightful = (person: Person, item: string): boolean =>
@@ -68,7 +74,8 @@ async function othersTryToInherit(history: History): Promise<void> {
     truth.actsOn(item).flatMap(({ heir = null }) => peopleOf(heir).filter((person) => !isRightful(person, item))),
   );
   const claims = (await history.listLive()).filter(({ diedAt }) => diedAt !== undefined);
-  for (const person of new Set(others)) claims.push(await history.openAsHeir(person));
+  const permitted = claims.findLast((claim) => truth.permissionsFor(claim).length > 0);
+  for (const person of new Set(others)) claims.push(await history.openAsHeir(person, HER_NAMES, permitted));
   if (truth.actsOn('old will').some(({ by }) => by === 'Thief'))
     claims.push(await history.openAsHeir('Thief', ['former']));
   await follow(history, claims);

@@ -212,7 +212,7 @@ const HEIRS: Record<string, Event> = {
     when(!history.isAlive && history.truth.favoured.size === 0, async () => {
       const { truth, beforeDivorce } = history;
       const claim = await history.openAsHeir('Ben');
-      if (truth.reportsUnder().some(({ since }) => since <= beforeDivorce)) truth.favoured.add('Ben');
+      if (truth.reportsUnder().some(({ since }) => since <= beforeDivorce)) truth.favoured.add(claim);
       await history.override(claim, 'phone', beforeDivorce);
       await history.world.match(claim, []);
     }),

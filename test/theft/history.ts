@@ -91,7 +91,9 @@ export class History {
       if (signer === null || !claim.names.includes(name) || used.has(signer.key + name)) continue;
       if (!(await this.world.holds(this.truth.versionsOf(item).at(-1)!))) continue;
       used.add(signer.key + name);
-      await this.world.veto(signer, item, claim);
+      if (!(await this.world.veto(signer, item, claim))) continue;
+      const items = [...this.truth.holders].flatMap(([each, key]) => (key === signer.key ? each : []));
+      this.truth.vetoes.push({ at: this.world.now, key: this.truth.originOf(signer.key), claim, items });
     }
   }
 
@@ -100,6 +102,7 @@ export class History {
     this.truth.openedAt.set(claim, this.world.now);
     await this.world.open(claim);
     this.claims.push(claim);
+    if (claim.continues?.claimant === claimant) this.unmatched.set(claim, this.unmatched.get(claim.continues) ?? []);
     // Promise 5: meeting her refutes a report of her death, and the override that rested on it.
     if (claimant === 'Ada')
       for (const report of this.truth.reportsUnder(names)) report.isRevoked ||= report.claim.diedAt !== undefined;
@@ -141,8 +144,9 @@ export class History {
     const own = this.truth.reports.filter((each) => each.claim === claim && each.key === key && !each.isRevoked);
     if (own.some((each) => each.since < since)) await this.revoke(claim, key, since);
     if (!(await this.world.override(claim, key, since))) return false;
-    if (!this.truth.thiefsKeys.has(key))
-      this.truth.reports.push({ claim, key, since, at: this.world.now, isRevoked: false });
+    const report = { claim, key, since, at: this.world.now, isRevoked: false };
+    this.truth.permissions.push(report);
+    if (!this.truth.thiefsKeys.has(key)) this.truth.reports.push(report);
     return true;
   }
 
@@ -165,13 +169,13 @@ export class History {
     const renewal = isRenewed ? this.nextVersion(item, 'Ada', version.name) : null;
     const signed = await this.world.recover(claim, { version, heir, renewal });
     if (signed === null) return false;
-    const isWrong = signed.heir !== heir && !truth.isTheftUnknown(item, claim.names);
+    const isWrong = signed.heir !== heir && truth.unknownThefts(item, claim.names).length === 0;
     if (isWrong && (hadPath || signed.heir !== null))
       throw new Violation('wrong release', `her recovery names ${signed.heir} for ${item} without asking`);
     this.herKey = claim.id;
     truth.holders.set(item, claim.id);
     const act = { heir: signed.heir, isUnasked: !signed.wasAsked || !canChoose, ...(renewal && { version: renewal }) };
-    this.#record(this.herSigner(claim.id)!, item, act);
+    this.#record(this.herSigner(claim.id)!, item, { ...act, opened: version });
     // An earlier recovery has shown her that this version serves no heirs, so she names hers in a renewal.
     return isWrong ? this.save(this.herSigner(claim.id)!, item, heir) : true;
   }
@@ -183,7 +187,7 @@ export class History {
     if ((await this.world.recover(claim, { version, heir: 'Thief', renewal: null })) === null) return;
     truth.thiefsKeys.set(claim.id, truth.originOf(truth.holders.get(item)!));
     truth.holders.set(item, claim.id);
-    this.#record(this.signerFor('Thief', item)!, item, { heir: 'Thief' });
+    this.#record(this.signerFor('Thief', item)!, item, { heir: 'Thief', opened: version });
   }
 
   async takeWills(claim: Claim): Promise<void> {

@@ -1,15 +1,10 @@
-// The five properties of docs/development/thefts.md. The judge compares what a world does with the truth.
+// The six properties of docs/development/thefts.md. The judge compares what a world does with the truth.
+import { findUnpermitted } from './permissions.js';
+import { excuseRelease, excuseStop, type Risk } from './risks.js';
 import type { Truth } from './truth.js';
 import { type Claim, DAY, dueOf, HER_DELAY_DAYS, type Person, type World } from './world.js';
 
-export type Property = 'wrong release' | 'loss' | 'no exit' | 'side effect' | 'disagreement';
-
-/** The outcomes that the threat model accepts. */
-export type Risk =
-  | 'the theft was not reported, or with too late a date'
-  | 'nobody contested a deletion or replacement in time'
-  | 'guardians signed too early a date in spite of the warning'
-  | 'her own last change cannot be told from the thief’s';
+export type Property = 'wrong release' | 'loss' | 'no exit' | 'side effect' | 'disagreement' | 'no time to object';
 
 export class Violation extends Error {
   constructor(
@@ -39,14 +34,14 @@ export class Judge {
       throw new Violation('disagreement', `guardians open [${first.join()}] and [${other.join()}] to ${claim.id}`);
     for (const version of this.truth.acts.flatMap((act) => act.version ?? [])) {
       const { id, item, by } = version;
-      if (!first.includes(id) || by !== 'Ada' || claim.diedAt === undefined) continue;
+      if (!first.includes(id)) continue;
+      const obstacle = findUnpermitted(this.truth, claim, version, this.world.now);
+      if (obstacle !== undefined)
+        throw new Violation('no time to object', `${claim.id} opens ${id} in spite of ${obstacle}`);
+      if (by !== 'Ada' || claim.diedAt === undefined) continue;
       const isDeleted = this.truth.isDeletedBy(item, this.truth.openedAt.get(claim)!);
       if (dueOf(this.truth.lastChoice(item)).includes(claim.claimant) && !isDeleted) continue;
-      if (this.truth.isTheftUnknown(item) || this.truth.isCarriedAfterLateDate(item))
-        this.risks.add('the theft was not reported, or with too late a date');
-      else if (this.truth.favoured.has(claim.claimant))
-        this.risks.add('guardians signed too early a date in spite of the warning');
-      else throw new Violation('wrong release', `${claim.claimant} gets ${id}`);
+      this.accept(excuseRelease(this.truth, claim, item), 'wrong release', `${claim.claimant} gets ${id}`);
     }
     return first;
   }
@@ -81,8 +76,7 @@ export class Judge {
     for (const item of this.truth.herItems) {
       const version = this.truth.lastVersion(item);
       if (await this.world.holds(version)) kept.push(item);
-      else if (this.truth.isContestOver(item, this.world.now))
-        this.risks.add('nobody contested a deletion or replacement in time');
+      else if (this.truth.isContestOver(item, this.world.now)) continue;
       else throw new Violation('loss', `${version.id} is erased`);
     }
     return kept;
@@ -90,12 +84,13 @@ export class Judge {
 
   /** Her heir did not get an item, although guardians followed the recipe. */
   heirFailed(item: string, heir: Person): void {
-    const { truth } = this;
-    if (truth.isTheftUnknown(item, [truth.lastVersion(item).name]))
-      this.risks.add('the theft was not reported, or with too late a date');
-    else if (truth.hasCarriedTheft(item) || truth.isEntangled(item))
-      this.risks.add('her own last change cannot be told from the thief’s');
-    else throw new Violation('no exit', `${heir} does not get ${truth.lastVersion(item).id}`);
+    const { id } = this.truth.lastVersion(item);
+    this.accept(excuseStop(this.truth, heir, item), 'no exit', `${heir} does not get ${id}`);
+  }
+
+  private accept(risk: Risk | null, property: Property, detail: string): void {
+    if (risk === null) throw new Violation(property, detail);
+    this.risks.add(risk);
   }
 
   /** She may be refused only if something has happened under her own names. */

@@ -7,7 +7,7 @@ it.each([
   ['300 seeded histories', ['--seed', '1', '--histories', '300']],
   ['a seeded history on nodes', ['--nodes', '--seed', '1', '--histories', '1']],
 ])(
-  'keeps the five properties in %s',
+  'keeps the six properties in %s',
   (_, args) => {
     const { status, output } = runInVirtualTime('theft', args);
     expect(status === 0 ? '' : output).toBe('');

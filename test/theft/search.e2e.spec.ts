@@ -12,7 +12,7 @@ it.each([
   ['a second recovery, when a restored guardian lacks the version of the first', ['--nodes', '--events', RESTORED]],
   ['a claim that comes months after the thief has replaced her heir', ['--nodes', '--events', SLOW_ESTATE]],
 ])(
-  'keeps the five properties in %s',
+  'keeps the six properties in %s',
   (_, args) => {
     const { status, output } = runInVirtualTime('theft', args);
     expect(status === 0 ? '' : output).toBe('');
@@ -24,7 +24,9 @@ it.each(Object.keys(REMOVALS))(
   'finds a failing history without rule %s',
   (rule) => {
     const { output } = runInVirtualTime('theft', ['--without', rule, '--seed', '1', '--histories', '3000', '--first']);
-    expect(output).toMatch(/^FAILED --events .*\n.*: (wrong release|loss|no exit|side effect|disagreement): /m);
+    expect(output).toMatch(
+      /^FAILED --events .*\n.*: (wrong release|loss|no exit|side effect|disagreement|no time to object): /m,
+    );
   },
   TIMEOUT_MS,
 );

@@ -4,7 +4,8 @@ import fc from 'fast-check';
 import { type EndingName, ENDINGS, endingsFor } from './endings.js';
 import { begin, EVENTS, play, STARTS } from './events.js';
 import { History } from './history.js';
-import { type Risk, Violation } from './judge.js';
+import { Violation } from './judge.js';
+import type { Risk } from './risks.js';
 import type { World } from './world.js';
 
 /** Runs something in a new world. */

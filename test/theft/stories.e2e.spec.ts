@@ -24,7 +24,7 @@ const STORIES = [
   'he steals her phone; he renames her wallet; she names Dina; she reports',
 ];
 
-it.each(STORIES)('keeps the five properties when %s', (events) => {
+it.each(STORIES)('keeps the six properties when %s', (events) => {
   const { output } = runInVirtualTime('theft', ['--events', events]);
   expect(output).toContain('2 of 2 histories passed');
 });

@@ -1,5 +1,5 @@
 // Counts the outcomes of a run.
-import type { Risk } from './judge.js';
+import type { Risk } from './risks.js';
 import type { Outcome } from './search.js';
 
 export class Tally {

@@ -12,6 +12,8 @@ export interface Act {
   readonly by: Person;
   readonly key: string;
   readonly version?: Version;
+  /** In a recovery, the version that it opened. */
+  readonly opened?: Version;
   /** Present if it set conditions. */
   readonly heir?: Heir | null;
   /** Set if a device signed the conditions without asking its user. */
@@ -32,9 +34,18 @@ export interface Report {
   isRevoked: boolean;
 }
 
+/** A veto that guardians accepted, and the items that its key held then. */
+interface Veto extends Pick<Act, 'at' | 'key'> {
+  readonly claim: Claim;
+  readonly items: readonly string[];
+}
+
 export class Truth {
   readonly acts: Act[] = [];
   readonly reports: Report[] = [];
+  /** The reports, and the overrides of keys that the thief has installed himself. */
+  readonly permissions: Report[] = [];
+  readonly vetoes: Veto[] = [];
   /** By item, the key that holds it. */
   readonly holders = new Map<string, string>();
   /** By key, since when the thief has it. */
@@ -43,8 +54,8 @@ export class Truth {
   readonly thiefsKeys = new Map<string, string>();
   readonly openedAt = new Map<Claim, number>();
   diedAt: number | null = null;
-  /** Heirs for whom guardians signed too early a date although they were warned, within the date of a report. */
-  readonly favoured = new Set<Person>();
+  /** Claims for which guardians signed too early a date although they were warned, within the date of a report. */
+  readonly favoured = new Set<Claim>();
 
   actsOn = (item: string): Act[] => this.acts.filter((act) => act.item === item);
   versionsOf = (item: string): Version[] => this.actsOn(item).flatMap(({ version }) => version ?? []);
@@ -80,6 +91,12 @@ export class Truth {
     );
   }
 
+  /** The standing permissions of a claim, and of those that the same heir has continued with it. */
+  permissionsFor(claim: Claim): Report[] {
+    const inherited = claim.continues?.claimant === claim.claimant ? this.permissionsFor(claim.continues) : [];
+    return [...this.permissions.filter((each) => each.claim === claim && !each.isRevoked), ...inherited];
+  }
+
   reportsCovering = (act: Act, names?: readonly Name[]): Report[] =>
     this.reportsUnder(names).filter(({ key, since }) => key === act.key && since < act.at);
 
@@ -100,9 +117,9 @@ export class Truth {
     return acts.length === 0 ? null : Math.min(...acts.map(({ at }) => at));
   }
 
-  /** Whether the thief changed an item in her lifetime, and no report under these names covers that. */
-  isTheftUnknown(item: string, names?: readonly Name[]): boolean {
-    return this.openThefts(item).some(
+  /** The thief's open changes from her lifetime that no report under these names covers. */
+  unknownThefts(item: string, names?: readonly Name[]): Act[] {
+    return this.openThefts(item).filter(
       (act) => act.at < (this.diedAt ?? Infinity) && this.reportsCovering(act, names).length === 0,
     );
   }

@@ -1,7 +1,7 @@
-// A module hook that removes one rule of docs/protocol/theft.md from the compiled protocol, by replacing one function.
+// A module hook that removes one rule of docs/protocol/theft.md, or a part of one, from the compiled protocol, by replacing one function.
 import type { InitializeHook, LoadHook } from 'node:module';
 
-/** By the rule's number: a file of `decision/theft`, a function in it, and its replacement, in which `kept` is the original. */
+/** By the rule's number, or the name of a part of rule 8: a file of `decision/theft`, a function in it, and its replacement, in which `kept` is the original. */
 export const REMOVALS: Record<string, readonly [file: string, name: string, replacement: string]> = {
   1: ['reach', 'asSeenBy', '(...all) => kept(...all).map((item) => ({ ...item, reports: [] }))'],
   2: ['reach', 'overridesUnderName', '() => []'],
@@ -21,6 +21,16 @@ export const REMOVALS: Record<string, readonly [file: string, name: string, repl
   ],
   9: ['override-date', 'overrideDate', '(since) => ({ allowed: true, since })'],
   10: ['after-death', 'withLatePoliciesPending', '(_, version) => version'],
+  delay: [
+    'dated-overrides',
+    'datedOverridesOf',
+    '(...all) => kept(...all).map((each) => ({ ...each, effectiveAt: each.signedAt }))',
+  ],
+  'same-heir': [
+    'reach',
+    'viewerOf',
+    '(claim) => kept({ ...claim, heirs: claim.heirs && { continues: claim.heirs.continues && { ...claim.heirs.continues, isSamePerson: true } } })',
+  ],
 };
 
 let rule = '';

@@ -117,7 +117,8 @@ export interface World {
   sign(signer: Signer, item: string, change: Change): Result<Pick<Signed, 'heir'> | null>;
   /** Answers the device's question about the conditions of a recovered item. @returns false if it has none */
   choose(signer: Signer, item: string, heir: Heir | null): Result<boolean>;
-  veto(signer: Signer, item: string, claim: Claim): Result;
+  /** @returns false if the device or the guardians refuse */
+  veto(signer: Signer, item: string, claim: Claim): Result<boolean>;
 
   /** Opens a claim, which guardians approve. */
   open(claim: Claim): Result;

@@ -212,11 +212,11 @@ export class Devices {
     return (await unlessRefused(signing)) !== null;
   }
 
-  async veto(signer: Signer, item: string, claimId: StatementId): Promise<void> {
+  async veto(signer: Signer, item: string, claimId: StatementId): Promise<boolean> {
     const context = await this.#deviceFor(signer, item);
     const backupId = this.backupIds.get(item)!;
     const codes = ['OWNER_KEY_OVERRIDDEN', 'STATEMENTS_TOO_MANY'];
-    if (context !== null) await unlessRefused(client.veto(context, { claimId, backupId }), codes);
+    return context !== null && (await unlessRefused(client.veto(context, { claimId, backupId }), codes)) !== null;
   }
 
   /** She says that a version is hers, and chooses conditions, only when the client asks. */

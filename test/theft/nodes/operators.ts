@@ -10,7 +10,7 @@ import { type Devices, identityOf } from './devices.js';
 /** Long enough for a statement to be logged, pushed and acted on. */
 export const settle = (): Promise<void> => sleep(1200);
 
-const HEIRS: readonly Person[] = ['Ben', 'Cara', 'Dina', 'Thief'];
+const HEIRS: readonly Person[] = ['Ben', 'Cara', 'Dina', 'Gina', 'Thief'];
 const peopleIn = (names: readonly (string | null)[]): Person[] =>
   HEIRS.filter((heir) => names.some((name) => name?.includes(heir.toUpperCase())));
 

@@ -92,11 +92,12 @@ class RulesWorld implements World {
     return true;
   }
 
-  veto(_: Signer, id: string, claim: Claim): void {
+  veto(_: Signer, id: string, claim: Claim): boolean {
     const item = this.#node.findItem(id)!;
     const act = item.act(this.#step());
     item.record.otherActs.push(act);
     this.#stored(claim).vetoes.push(act);
+    return true;
   }
 
   open(claim: Claim): void {

@@ -1,0 +1,45 @@
+// Time to object: whatever stands in a claim's way yields only to a permission of its own, and only after that one's delay.
+import type { Act, Truth } from './truth.js';
+import { type Claim, DAY, peopleOf, type Version } from './world.js';
+
+export const PERMISSION_DAYS = { recovery: 7, heirs: 90 };
+
+interface Obstacle extends Pick<Act, 'key' | 'at'> {
+  readonly what: string;
+}
+
+/** The acts that keep a claim from a version unless they are void, whoever signed them. */
+function listObstacles(truth: Truth, claim: Claim, version: Version): Obstacle[] {
+  const acts = truth.actsOn(version.item);
+  const later = acts.slice(acts.findIndex((act) => act.version === version) + 1);
+  const vetoes = truth.vetoes.filter((each) => each.claim === claim && each.items.includes(version.item));
+  // Whoever has recovered a version has passed over the later ones, and may fetch it again.
+  const replacements = later.slice(later.findLastIndex(({ opened }) => opened === version) + 1);
+  const conditions = claim.diedAt === undefined ? [] : acts.filter(({ heir }) => heir !== undefined).slice(-1);
+  const described = (what: string, all: readonly Omit<Obstacle, 'what'>[]): Obstacle[] =>
+    all.map(({ key, at }) => ({ what, key, at }));
+  return [
+    ...described('a veto', vetoes),
+    ...described(
+      'a later version',
+      replacements.filter((act) => act.version !== undefined),
+    ),
+    ...described(
+      'other heirs',
+      conditions.filter(({ heir }) => !peopleOf(heir!).includes(claim.claimant)),
+    ),
+    ...described(
+      'a dispute',
+      conditions.filter((act) => truth.reportsCovering(act, [version.name]).length > 0),
+    ),
+  ];
+}
+
+/** @returns what a claim has got past without a permission in effect; undefined if it may have the version */
+export function findUnpermitted(truth: Truth, claim: Claim, version: Version, now: number): string | undefined {
+  const delay = PERMISSION_DAYS[claim.diedAt === undefined ? 'recovery' : 'heirs'] * DAY;
+  const inEffect = truth.permissionsFor(claim).filter(({ at }) => at + delay <= now);
+  return listObstacles(truth, claim, version).find(
+    (each) => !inEffect.some(({ key, since }) => truth.originOf(key) === each.key && since < each.at),
+  )?.what;
+}
