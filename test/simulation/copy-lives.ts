@@ -107,12 +107,23 @@ async function burn(life: Life, copies: Copies, check: SurvivalCheck, stage: Res
   await rebuild(life, guardians);
 }
 
+/** Promise 11: a backup that guardians took before they had any copies would not survive a fire. */
+async function requireClosedToOwners(life: Life): Promise<void> {
+  for (const guardian of life.federation.up)
+    if (((await guardian.operate('GET', '/invites')).awaitedCopies ?? null) === null)
+      life.fail('survival', `${guardian.name} admits owners, although no guardian has had a copy`);
+}
+
 const lifeOf = (size: Size, stages: readonly (ReshareStage | null)[], hasDownloader = false): Script => ({
   size,
+  beginsWithoutCopies: true,
   async play(life) {
     const copies = new Copies(life.federation, hasDownloader);
     const check = new SurvivalCheck(life, copies);
+    await requireClosedToOwners(life);
     await copies.setUp();
+    if (hasDownloader) await doChores(life, copies);
+    await passMinutes(3);
     for (const name of ['Ada', 'Ben']) await enrol(name)(life);
     await live(life, copies, check);
     copies.full.clear();

@@ -14,6 +14,8 @@ export interface Script {
   readonly size: Size;
   /** Whether the federation is founded before its guardians upgrade. */
   readonly beginsInSuite1?: boolean;
+  /** Whether its guardians have never had a copy, as in a real new federation. */
+  readonly beginsWithoutCopies?: boolean;
   play(life: Life): Promise<void>;
 }
 
@@ -62,7 +64,7 @@ export async function runLife(script: Script, seed: number, options: RunOptions)
   const onUnhandled = (error: unknown): number => unhandled.push(error);
   process.on('unhandledRejection', onUnhandled);
   try {
-    await federation.found();
+    await federation.found(script.beginsWithoutCopies !== true);
     await script.play(life);
     await life.finishReshare();
     if (unhandled.length > 0) throw new Error('unhandled rejection', { cause: unhandled[0] });

@@ -229,6 +229,7 @@ export * from './reshare/waits.js';
 export * from './share-files/container.js';
 export * from './share-files/copy-changes.js';
 export * from './share-files/download-digest.js';
+export * from './share-files/first-copies.js';
 export * from './share-files/header.js';
 export * from './share-files/old-files.js';
 export * from './share-files/opener-files.js';

@@ -6,6 +6,7 @@ import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { ROOT } from '#scripts/processes.mjs';
 import { isLinkCut } from '../../faults/is-link-cut.mjs';
+import { rememberCopies } from './had-copies.js';
 import { startInProcess, type InProcessNode } from './in-process.js';
 import { callConsole, type Answer } from './node-console.js';
 import { ignoreCodes, NODE_DOWN, waitFor } from './wait.js';
@@ -119,6 +120,7 @@ export class GuardianNode {
     const child = this.#spawn(['init', ...options, ...ports, ...rootKey, ...encryption, ...proxy]);
     const [code] = (await once(child, 'exit')) as [number | null];
     if (code !== 0) throw new Error(`init of ${name} failed: ${this.#tail()}`);
+    await rememberCopies(this.plan);
   }
 
   /** Starts its process and waits until it answers. */

@@ -87,11 +87,13 @@ export class Federation {
     return guardian;
   }
 
-  async found(): Promise<void> {
+  /** @param hadCopies - Whether the founders remember having had copies, so that a life can enrol at once. */
+  async found(hadCopies = true): Promise<void> {
     const { n, q } = this.size;
     const cards: string[] = [];
     while (this.guardians.length < n) this.guardians.push(await this.recruit());
     for (const guardian of this.guardians) cards.push((await guardian.operate('GET', '/card')).card);
+    for (const guardian of hadCopies ? this.guardians : []) await guardian.rememberCopies();
     const [first, ...others] = this.guardians as [Guardian, ...Guardian[]];
     const proposal = { name: 'Simulated', cards, recoverThreshold: q, policies: { openEnrolment: true } };
     const { configId } = await first.operate('POST', '/federation/propose', proposal);

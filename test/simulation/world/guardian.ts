@@ -87,6 +87,11 @@ export class Guardian {
     await this.operate('PUT', '/mail', { settings });
   }
 
+  async rememberCopies(): Promise<void> {
+    const had = JSON.stringify({ guardians: [], isEnough: true });
+    await this.get(product.Database).write((tx: unknown) => product.SettingsRepository.saveIn(tx, 'had-copies', had));
+  }
+
   async start(): Promise<void> {
     const { network, log } = this.site;
     const write = (line: Buffer, _: unknown, done: () => void): void => {

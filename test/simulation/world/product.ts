@@ -33,6 +33,7 @@ export const { ColumnCheckService } = await load('modules/repair/column-check.se
 export const { ERASURE_GRACE_MS, VersionColumnsService } = await load(
   'modules/backups/storage/version-columns.service',
 );
+export const { SettingsRepository } = await load('platform/settings/settings.repository');
 export const { StorageClient } = await load('modules/share-files/copies/storage.client');
 // The package's index loads only under Jest.
 export const { buildGuardian } = await import(pathToFileURL(join(ROOT, 'libs/testing/dist/guardian.js')).href);

@@ -26,6 +26,14 @@ async function listInvites(node: NodeConsole): Promise<InviteView[]> {
 
 const linkLine = ({ link }: CreatedInvite): string => (link === null ? '' : `As a link: ${link}\n`);
 
+/** Goes to stderr also with `--json`, because a script that invites owners needs it as much. */
+async function describeAwaited(node: NodeConsole): Promise<string> {
+  const { awaitedCopies: awaited } = await node.send('invites', { query: { limit: 1 } });
+  if (awaited === null) return '';
+  const who = `${String(awaited.more)} of ${awaited.lacking.join(', ')}`;
+  return `New owners cannot enrol until at least ${who} have set up their copies, under "Share files" in the admin app.\n`;
+}
+
 export function addInviteCommands(program: Command, session: Session): void {
   const group = program.command('invite').description('manage invites to the federation');
 
@@ -50,7 +58,10 @@ export function addInviteCommands(program: Command, session: Session): void {
     }),
     async run({ options: { dir, uses, expiresIn, quota, label, qr }, terminal, isJson }) {
       const body = { uses, expiresInSeconds: expiresIn, quotaBytes: quota, label };
+      // First, so that its failure cannot lose the code.
+      const awaited = await describeAwaited(consoleOf(dir));
       const invite = await consoleOf(dir).send('createInvite', { body });
+      terminal.err(awaited);
       if (qr && !isJson) terminal.err(`${qrLines(invite.link ?? invite.code.toUpperCase()).join('\n')}\n`);
       terminal.err(
         isJson

@@ -4,6 +4,8 @@ import { createServer, request, type Server } from 'node:http';
 import { join } from 'node:path';
 import { ADMIN_API, type AdminRoute } from '@wardkeep/operator';
 import { findFreePort } from '@wardkeep/testing/free-ports';
+import { Database } from '../platform/database/index.js';
+import { rememberCopies } from '../testing/had-copies.js';
 import { FederationNode } from '../testing/test-federation.js';
 import type { TestResponse, CallOptions } from '../testing/test-node.js';
 import { initNode } from './init-node.js';
@@ -56,6 +58,7 @@ export class TwoProcesses {
       processes.push(new FederationNode(folder, own, { ...overrides, databaseUrl }));
     }
     for (const each of processes) await each.start();
+    await rememberCopies(processes[0]!.get(Database));
     return new TwoProcesses(processes as [FederationNode, FederationNode], balancer);
   }
 

@@ -30,6 +30,7 @@ import { Keystore } from '../platform/keystore/keystore.js';
 import { RootKey } from '../platform/keystore/root-key.js';
 import { PlatformModule } from '../platform/platform.module.js';
 import { defineProblems, problem } from '../platform/problem/index.js';
+import { rememberCopies } from './had-copies.js';
 import { insertRow } from './tables.js';
 import type { FakeClock } from './fake-clock.js';
 
@@ -96,6 +97,7 @@ export async function foundNode(db: Database, federation: TestFederation): Promi
   const keystore = keystoreOf(db, rng);
   for (let each: TestFederation | null = federation; each !== null; each = each.former)
     await rng.keep(db, keystore, each);
+  await rememberCopies(db);
   await db.write(async (tx) => {
     for (const { config, certificate } of federation.membership.chain) {
       const proof = certificate === null ? null : JSON.stringify(certificate.proof);

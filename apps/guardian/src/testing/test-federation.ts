@@ -7,15 +7,22 @@ import { PeerTransport } from '../modules/peers/transport.js';
 import { initNode } from '../node/init-node.js';
 import { type RunningNode, startNode, type StartOverrides } from '../node/start-node.js';
 import { loadConfig, type StartOptions } from '../platform/config/node-config.js';
+import { Database } from '../platform/database/index.js';
 import type { ListenerName } from '../platform/http/request-context.js';
 import { NodeSeal } from '../platform/keystore/index.js';
 import { createLog } from '../platform/logging/logger.js';
+import { rememberCopies } from './had-copies.js';
 import { type TestResponse, call, type CallOptions } from './test-node.js';
 
 /** Below the test timeout, so that a failure names the condition that was awaited. */
 const WAIT_MS = 60_000;
 
-type NodeOverrides = StartOverrides & Pick<StartOptions, 'portalApp'> & { readonly databaseUrl?: string };
+type NodeOverrides = StartOverrides &
+  Pick<StartOptions, 'portalApp'> & {
+    readonly databaseUrl?: string;
+    /** Leaves it as a new node is: it admits no owner until guardians have had copies. */
+    readonly awaitsCopies?: boolean;
+  };
 
 /** An in-process node that keeps its folder and port across restarts. */
 export class FederationNode {
@@ -51,7 +58,7 @@ export class FederationNode {
         done();
       },
     });
-    const { databaseUrl, portalApp, ...overrides } = this.overrides;
+    const { databaseUrl, portalApp, awaitsCopies: _awaitsCopies, ...overrides } = this.overrides;
     const config = await loadConfig({ folder: this.folder, databaseUrl, portalApp });
     this.#running = await startNode(config, { log: createLog('debug', sink), ...overrides });
     if (!this.get(NodeSeal).isSealed) this.#waitForPeers();
@@ -114,8 +121,10 @@ export async function startTestNodes(
       public: { host, port: node.port },
       admin: { host, port: 0 },
     };
-    await initNode({ folder: node.folder, file, databaseUrl: overrides(at).databaseUrl });
+    const { databaseUrl, awaitsCopies = false } = overrides(at);
+    await initNode({ folder: node.folder, file, databaseUrl });
     await node.start();
+    if (!awaitsCopies) await rememberCopies(node.get(Database));
   }
   const stop = async (): Promise<void> => {
     await Promise.all(nodes.map((node) => node.stop()));

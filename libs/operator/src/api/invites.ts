@@ -54,7 +54,20 @@ export const inviteView = z.object({
 });
 export type InviteView = ReadonlyView<z.infer<typeof inviteView>>;
 /** GET /admin/v1/invites */
-export const invitesResponse = z.object({ invites: z.array(inviteView) });
+export const invitesResponse = z.object({
+  invites: z.array(inviteView),
+  /** Null once the federation admits new owners. Until then an invite serves only those who are enrolled, and their heirs. */
+  awaitedCopies: z
+    .object({
+      /** How many more guardians must have a counted copy. */
+      more: z.int(),
+      /** The names of those who have never reported one. */
+      lacking: z.array(z.string()),
+    })
+    .nullable(),
+});
+export type InvitesResponse = z.infer<typeof invitesResponse>;
+export type AwaitedCopies = NonNullable<InvitesResponse['awaitedCopies']>;
 /** The response to POST /admin/v1/invites. The code is returned only here. */
 export const createdInvite = inviteView.extend({
   code: z.string(),

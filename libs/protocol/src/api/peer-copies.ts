@@ -12,6 +12,8 @@ export const copiesReport = z.object({
   copies: z.array(copy).max(MAX_REPORTED_COPIES),
   /** Not among `copies`, because no guardian may delete its old files on the strength of a download. */
   download: copy.extend({ checkedAt: time }).optional(),
+  /** The guardian has had a counted copy, or knows that t guardians have. */
+  hasHadCopy: z.literal(true).optional(),
   drillDueAt: time.nullable(),
   /** When the rescue sheet or the storage was last set. */
   changedAt: time.nullable(),

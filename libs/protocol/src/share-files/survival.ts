@@ -9,6 +9,8 @@ import type { VersionReports } from '../repair/replication-tally.js';
 
 /** Promise 11 applies to a backup of this age. */
 export const SURVIVES_AFTER_MS = 86_400_000;
+/** A copy stops counting this long after a change that it lacks. */
+export const COPY_LAPSES_AFTER_MS = 120 * 86_400_000;
 
 /** A copy that was read back from a guardian's storage, or a download that she has shown again. Times are in milliseconds since 1970. */
 export interface ReportedCopy {
@@ -43,6 +45,14 @@ export interface Survival {
 
 export const coversDate = ({ from, upTo }: ReportedCopy, date: number): boolean =>
   upTo !== null && date <= upTo && (from === null || from <= date);
+
+/**
+ * Whether a copy counts. One that lacks nothing counts at any age, and one that covers no date never does.
+ *
+ * @param firstLacked - When the first version after the copy's last date was committed; null if none was.
+ */
+export const isCopyCounted = ({ upTo }: ReportedCopy, firstLacked: number | null, now: number): boolean =>
+  upTo !== null && (firstLacked === null || now - firstLacked < COPY_LAPSES_AFTER_MS);
 
 /** The last date, up to `now`, that the copies of `needed` guardians of an epoch all cover. */
 export function findCommonDate(

@@ -35,9 +35,13 @@ export class Lifetime {
   newcomers: readonly FederationNode[] = [];
   readonly #started: NodeFederation[] = [];
 
+  constructor(private readonly choices: { readonly awaitsCopies?: boolean } = {}) {}
+
   /** @param clockOf - The clock of a founder by position, if it is not the shared one. */
   async found(clockOf: (position: number) => Clock = () => this.clock): Promise<void> {
-    const federation = await startTestFederation(3, (at) => ({ clock: clockOf(at) }), { openEnrolment: true });
+    const federation = await startTestFederation(3, (at) => ({ ...this.choices, clock: clockOf(at) }), {
+      openEnrolment: true,
+    });
     this.#started.push(federation);
     this.guardians = federation.nodes;
   }
@@ -68,7 +72,7 @@ export class Lifetime {
     leaving: readonly FederationNode[] = this.guardians.slice(1),
     { before, during }: Hooks = {},
   ): Promise<void> {
-    const started = await startTestNodes(leaving.length, () => ({ clock: this.clock }));
+    const started = await startTestNodes(leaving.length, () => ({ ...this.choices, clock: this.clock }));
     this.#started.push(started);
     this.newcomers = started.nodes;
     before?.(this.newcomers);

@@ -79,6 +79,7 @@ export const SHARED_SETTINGS: Readonly<Record<SettingKind, Place>> = Object.free
   'file-lineage': 'in the file',
   frozen: 'in the file',
   'guardian-card': 'in the file',
+  'had-copies': 'in the file',
   health: 'not needed: a restored node scrubs and compares at once',
   'guardian-change': 'not needed: peers say whether the mail was sent',
   invitation: 'in the file',

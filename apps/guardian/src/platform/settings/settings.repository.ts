@@ -37,6 +37,8 @@ export type SettingName =
   | 'frozen'
   /** The node's signed self-description. */
   | 'guardian-card'
+  /** The guardians who have had a counted copy, and whether they are enough to admit owners. */
+  | 'had-copies'
   /** Progress and results of scrub, anti-entropy and repair. */
   | `health/${string}`
   /** The last change of guardians, and how far owners and executors have been notified of it. */

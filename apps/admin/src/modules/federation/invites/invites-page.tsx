@@ -14,6 +14,7 @@ import {
 } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Link } from 'react-router';
 import { useAdminQuery, useFederation, useMe } from '../../../api/queries.js';
 import { useAction } from '../../../api/use-action.js';
 import { ConfirmButton } from '../../../shell/confirm-button.js';
@@ -124,12 +125,13 @@ function InviteRow(props: { readonly invite: InviteView; readonly mayChange: boo
 /** Invites let owners enrol. Every guardian honours those created here. */
 export default function InvitesPage(): React.JSX.Element {
   const { t } = useTranslation();
-  const invites = useAdminQuery('invites');
+  const invites = useAdminQuery('invites', { everyMs: 15_000 });
   const mayChange = useMe().data?.role === 'admin';
   const isClosed = (useFederation().data?.windingDown?.inForceSince ?? null) !== null;
   const [made, setMade] = useState<CreatedInvite | null>(null);
   if (made !== null) return <InviteSheet invite={made} onClose={() => setMade(null)} />;
   const all = invites.data?.invites ?? [];
+  const awaited = invites.data?.awaitedCopies ?? null;
   return (
     <Page title={t('invites.title')} text={t('invites.text')}>
       {isClosed ? (
@@ -137,6 +139,12 @@ export default function InvitesPage(): React.JSX.Element {
           {t('invites.closedText')}
         </Alert>
       ) : null}
+      {awaited === null || isClosed ? null : (
+        <Alert color="orange" icon={<Icon name="warning" />} title={t('invites.awaited')}>
+          <Text size="sm">{t('invites.awaitedText', { more: awaited.more, names: awaited.lacking.join(', ') })}</Text>
+          <Link to="/share-files">{t('invites.awaitedLink')}</Link>
+        </Alert>
+      )}
       {mayChange && !isClosed ? (
         <SectionCard title={t('invites.new')}>
           <InviteForm onMade={setMade} />

@@ -61,12 +61,12 @@ export class StagingAdmissionService {
     tokenKey: string | undefined,
   ): Promise<void> {
     const { policies } = await this.federation.current();
-    const { ownerKey } = manifest.header;
+    const { ownerKey, origin } = manifest.header;
     const bytes = manifest.payload.length;
-    const isKnownOwner = versions.length > 0;
+    const request = { ownerKey, bytes, tokenKey, isKnownOwner: versions.length > 0, policies, now: this.clock.now() };
     await together([
       this.windingDown.requireEnrolmentOpen(async () => versions.some(({ status }) => status === 'committed')),
-      this.quotas.require(this.db, { ownerKey, bytes, tokenKey, isKnownOwner, policies, now: this.clock.now() }),
+      this.quotas.require(this.db, request, ownerKey !== origin.ownerKey),
     ]);
   }
 

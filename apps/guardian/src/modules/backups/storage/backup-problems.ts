@@ -10,6 +10,8 @@ export const backupProblem = defineProblems({
   BACKUPS_TOO_MANY: 409,
   /** The check-up request is too old. */
   CHECK_UP_EXPIRED: 422,
+  /** Too few guardians have ever had a copy of their node, so the federation admits no new owners yet. */
+  COPIES_NEEDED: 403,
   /** The invite has expired. */
   INVITE_EXPIRED: 403,
   /** A first backup needs the enrolment token of an invite. */

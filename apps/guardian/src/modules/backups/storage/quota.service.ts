@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { type FederationPolicies, LIMITS } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import type { Reads, Tx } from '../../../platform/database/index.js';
+import { FirstCopiesService } from '../../federation/invites/first-copies.service.js';
 import { type InviteRow, InvitesRepository } from '../../federation/invites/invites.repository.js';
 import { backupProblem } from './backup-problems.js';
 import { OwnerRepository } from './owner.repository.js';
@@ -30,17 +31,20 @@ export class QuotaService {
     private readonly owners: OwnerRepository,
     private readonly invites: InvitesRepository,
     private readonly retained: RetainedVersionRepository,
+    private readonly firstCopies: FirstCopiesService,
     private readonly clock: Clock,
   ) {}
 
   /**
    * A cheap precheck for {@link reserve} that writes nothing and verifies no signature.
    *
-   * @throws ProblemError as {@link reserve}.
+   * @param isTakeOver - Whether the key is not the backup's first. Staging verifies that it owns the backup.
+   * @throws ProblemError as {@link reserve}, and COPIES_NEEDED for a new owner.
    */
-  async require(reader: Reads, request: QuotaRequest): Promise<void> {
+  async require(reader: Reads, request: QuotaRequest, isTakeOver: boolean): Promise<void> {
     const { ownerKey, bytes, policies } = request;
     const owner = await this.owners.find(reader, ownerKey);
+    if (owner === null && !request.isKnownOwner && !isTakeOver) await this.requireCopies();
     const quota = owner === null ? await this.initialQuotaOf(reader, request) : owner.quota_bytes;
     // An oversized payload is left to verification, which has its own error code for it.
     const needed = (owner?.used_bytes ?? 0) + Math.min(bytes, policies.payloadBytes);
@@ -55,10 +59,18 @@ export class QuotaService {
     if (!(await fitsIn((await this.owners.find(reader, ownerKey))?.quota_bytes ?? 0))) throw usedUp(invite);
   }
 
-  /** @throws ProblemError INVITE_UNKNOWN, INVITE_REVOKED, INVITE_EXPIRED or INVITE_USED_UP unless it admits a new owner key. */
+  /** @throws ProblemError INVITE_UNKNOWN, INVITE_REVOKED, INVITE_EXPIRED, INVITE_USED_UP or COPIES_NEEDED unless it admits a new owner key. */
   async requireOpenInvite(reader: Reads, tokenKey: string): Promise<void> {
     const invite = await this.findInvite(reader, tokenKey, this.clock.now());
     if (invite.used >= invite.uses) throw usedUp(invite);
+    await this.requireCopies();
+  }
+
+  private async requireCopies(): Promise<void> {
+    const awaited = await this.firstCopies.findAwaited();
+    if (awaited === null) return;
+    const detail = `new owners are admitted once ${awaited.more} more of the guardians have made a copy of their node`;
+    throw backupProblem('COPIES_NEEDED', detail);
   }
 
   /** Retained versions have their own allowance, which grows with the quota. Only what exceeds it uses the quota. */

@@ -1,16 +1,27 @@
 import { Body, Controller, Param, Query } from '@nestjs/common';
-import { ADMIN_API, type CreatedInvite, type InvitesQuery, type InviteView, type NewInvite } from '@wardkeep/operator';
+import {
+  ADMIN_API,
+  type CreatedInvite,
+  type InvitesQuery,
+  type InvitesResponse,
+  type InviteView,
+  type NewInvite,
+} from '@wardkeep/operator';
 import type { InviteId } from '@wardkeep/protocol/internal';
 import { Operator, type OperatorCaller, Route } from '../../../platform/http/index.js';
+import { FirstCopiesService } from './first-copies.service.js';
 import { InvitesService } from './invites.service.js';
 
 @Controller()
 export class InvitesController {
-  constructor(private readonly invites: InvitesService) {}
+  constructor(
+    private readonly invites: InvitesService,
+    private readonly firstCopies: FirstCopiesService,
+  ) {}
 
   @Route(ADMIN_API.invites)
-  async list(@Query() query: InvitesQuery): Promise<{ invites: InviteView[] }> {
-    return { invites: await this.invites.list(query) };
+  async list(@Query() query: InvitesQuery): Promise<InvitesResponse> {
+    return { invites: await this.invites.list(query), awaitedCopies: await this.firstCopies.findAwaited() };
   }
 
   /** The code appears only in this response. Convert it to upper case for a QR code. */

@@ -1,16 +1,24 @@
 import { Module } from '@nestjs/common';
 import { PortalModule } from '../portal/portal.module.js';
+import { FirstCopiesService } from './first-copies.service.js';
 import { InviteHandoverWorker } from './invite-handover.worker.js';
 import { InviteHandler, InviteRevocationHandler } from './invite.handler.js';
 import { InvitesController } from './invites.controller.js';
 import { InvitesRepository } from './invites.repository.js';
 import { InvitesService } from './invites.service.js';
 
-/** Enrolment invites. */
+/** Enrolment invites, and the copies that the first owner waits for. */
 @Module({
   imports: [PortalModule],
   controllers: [InvitesController],
-  providers: [InviteHandler, InviteHandoverWorker, InviteRevocationHandler, InvitesRepository, InvitesService],
-  exports: [InvitesRepository],
+  providers: [
+    FirstCopiesService,
+    InviteHandler,
+    InviteHandoverWorker,
+    InviteRevocationHandler,
+    InvitesRepository,
+    InvitesService,
+  ],
+  exports: [FirstCopiesService, InvitesRepository],
 })
 export class InvitesModule {}

@@ -20,7 +20,7 @@ import { CopyInventoryService } from '../copies/copy-inventory.service.js';
 import { LISTING_MS, type OldFile, ScheduledFilesService } from '../scheduled-files.service.js';
 import { ShareScheduleWorker } from '../share-schedule.worker.js';
 import { survivalProblem } from './survival-problems.js';
-import { copiesOf, FRESH_REPORT_MS, SurvivalService } from './survival.service.js';
+import { FRESH_REPORT_MS, SurvivalService } from './survival.service.js';
 
 interface Found {
   readonly membership: Membership;
@@ -137,7 +137,7 @@ export class OldFilesService {
     const undeleted = ((await this.showTrash())?.undeleted ?? []).filter((name) => remote.includes(name));
     const plan = planOldFiles({
       current,
-      reported: copiesOf(await this.survival.listReports(membership, maxAgeMs)),
+      reported: await this.survival.listCountedCopies(membership, maxAgeMs),
       reshares: await this.survival.listReshares(membership, oldestEpoch),
       droppedRenewals: await this.survival.countDroppedRenewals(membership, oldestEpoch),
       // Neither kind goes without an admin.

@@ -1,5 +1,6 @@
 import { Module } from '@nestjs/common';
 import { BackupsModule } from '../../backups/backups.module.js';
+import { InvitesModule } from '../../federation/invites/invites.module.js';
 import { MailModule } from '../../notifications/mail/mail.module.js';
 import { ReplicationModule } from '../../replication/replication.module.js';
 import { CopiesModule } from '../copies/copies.module.js';
@@ -14,7 +15,15 @@ import { SurvivalWorker } from './survival.worker.js';
 
 /** What the guardians' copies would open together, and the deletion of old ones (docs/protocol/share-files.md). */
 @Module({
-  imports: [BackupsModule, CopiesModule, CoverageModule, MailModule, ReplicationModule, ShareFilesModule],
+  imports: [
+    BackupsModule,
+    CopiesModule,
+    CoverageModule,
+    InvitesModule,
+    MailModule,
+    ReplicationModule,
+    ShareFilesModule,
+  ],
   controllers: [SurvivalController],
   providers: [NewerFilesService, OldFilesService, PeerChangeService, SurvivalService, SurvivalWorker],
   exports: [NewerFilesService, OldFilesService, SurvivalService],

@@ -3,20 +3,24 @@ import type { SurvivalAnswer } from '@wardkeep/operator';
 import {
   type CopiesByGuardian,
   type CopiesReport,
+  type CopyNews,
   findSurvival,
   hasGuardian,
+  isCopyCounted,
   listCopyChanges,
   MAX_REPORTED_COPIES,
   type Membership,
   parseEnvelopeOf,
   type PastReshare,
   type ReportedCopy,
+  type Survival,
   SURVIVES_AFTER_MS,
   withoutRedundantCopies,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
 import { StoredVersionRepository } from '../../backups/storage/stored-version.repository.js';
+import { FirstCopiesService } from '../../federation/invites/first-copies.service.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { CopyReportService } from '../../replication/copy-report.service.js';
 import { StatementRepository } from '../../statements/statement.repository.js';
@@ -37,9 +41,6 @@ type GuardianView = SurvivalAnswer['guardians'][number];
 const listCopies = ({ copies, download }: CopiesReport): ReportedCopy[] =>
   [...copies, ...(download === undefined ? [] : [{ ...download, isDownload: true }])].sort((a, b) => b.at - a.at);
 
-export const copiesOf = (reports: Reports): CopiesByGuardian =>
-  new Map([...reports].map(([index, report]) => [index, listCopies(report)]));
-
 /** Answers, from all guardians' reports, what would survive the loss of every node. It waits for no peer. */
 @Injectable()
 export class SurvivalService implements OnModuleInit {
@@ -53,14 +54,26 @@ export class SurvivalService implements OnModuleInit {
     private readonly downloads: DownloadsService,
     private readonly coverage: CoverageService,
     private readonly reports: CopyReportService,
+    private readonly firstCopies: FirstCopiesService,
   ) {}
 
   onModuleInit(): void {
     this.reports.reportWith(() => this.#report());
+    this.firstCopies.learnFrom((membership) => this.#listNews(membership));
+  }
+
+  /** The copies that count, by guardian: verified, recently reported, and lacking no change that is 120 days old. */
+  async listCountedCopies(membership: Membership, maxAgeMs?: number): Promise<CopiesByGuardian> {
+    return this.#count(await this.#listReports(membership, maxAgeMs));
+  }
+
+  /** What t counted copies of one epoch would open; null if no t combine. */
+  async findSurvival(membership: Membership): Promise<Survival | null> {
+    return this.#findSurvival(membership, await this.#listReports(membership));
   }
 
   /** This node's report and its peers'. A former guardian's must be fresh, since nobody would hear of a deletion. */
-  async listReports(membership: Membership, maxAgeMs = DAY_MS): Promise<Reports> {
+  async #listReports(membership: Membership, maxAgeMs = DAY_MS): Promise<Reports> {
     const own = this.federation.ownPosition(membership).index;
     const peers = membership.members.map(({ guardian }) => guardian.index).filter((index) => index !== own);
     const current = peers.filter((index) => hasGuardian(membership.current, index));
@@ -75,13 +88,17 @@ export class SurvivalService implements OnModuleInit {
   /** The answer while promise 11 is not known to hold; otherwise null, at little cost. */
   async findRisk(membership: Membership): Promise<SurvivalAnswer | null> {
     if (!(await this.#isOverdue(null))) return null;
-    const survival = this.#findSurvival(membership, await this.listReports(membership));
+    const survival = await this.findSurvival(membership);
     return (await this.#isOverdue(survival?.before ?? null)) ? this.answer(membership) : null;
   }
 
   async answer(membership: Membership): Promise<SurvivalAnswer> {
-    const reports = await this.listReports(membership);
-    const { before = null, epoch = null, restorableBefore = null } = this.#findSurvival(membership, reports) ?? {};
+    const reports = await this.#listReports(membership);
+    const {
+      before = null,
+      epoch = null,
+      restorableBefore = null,
+    } = (await this.#findSurvival(membership, reports)) ?? {};
     const guardians = [];
     for (const { index, name } of membership.current.guardians)
       guardians.push({ index, name, ...(await this.#describe(reports.get(index), membership.current.epoch)) });
@@ -120,9 +137,27 @@ export class SurvivalService implements OnModuleInit {
     return this.statements.countDroppedRenewals(this.db, keys);
   }
 
-  #findSurvival({ chain }: Membership, reports: Reports): ReturnType<typeof findSurvival> {
+  async #count(reports: Reports): Promise<CopiesByGuardian> {
+    const counted = new Map<number, ReportedCopy[]>();
+    for (const [index, report] of reports) {
+      const copies = [];
+      for (const copy of listCopies(report))
+        if (isCopyCounted(copy, await this.versions.findFirstCommit(this.db, copy.upTo), this.clock.now()))
+          copies.push(copy);
+      counted.set(index, copies);
+    }
+    return counted;
+  }
+
+  async #listNews(membership: Membership): Promise<CopyNews> {
+    const reports = await this.#listReports(membership);
+    const vouching = [...reports].flatMap(([index, { hasHadCopy }]) => (hasHadCopy === true ? index : []));
+    return { counted: await this.#count(reports), vouching };
+  }
+
+  async #findSurvival({ chain }: Membership, reports: Reports): Promise<Survival | null> {
     const epochs = chain.map(({ config }) => config);
-    return findSurvival(epochs, copiesOf(reports), this.clock.now());
+    return findSurvival(epochs, await this.#count(reports), this.clock.now());
   }
 
   async #describe(report: CopiesReport | undefined, epoch: number): Promise<Omit<GuardianView, 'index' | 'name'>> {
@@ -157,7 +192,8 @@ export class SurvivalService implements OnModuleInit {
     const { copies, areCounted, checkedAt, drillDueAt, changedAt, changes } = await this.inventory.describe();
     const isSeen = checkedAt !== null && this.clock.now() - checkedAt < UNSEEN_MS;
     const dated = withoutRedundantCopies(await this.coverage.date(areCounted && isSeen ? copies : []));
-    const report = { copies: dated.slice(0, MAX_REPORTED_COPIES), drillDueAt, changedAt, changes };
+    const hadCopy = (await this.firstCopies.isVouching()) && { hasHadCopy: true as const };
+    const report = { copies: dated.slice(0, MAX_REPORTED_COPIES), ...hadCopy, drillDueAt, changedAt, changes };
     const download = await this.downloads.findReported();
     // A download without a date says only why its guardian lacks a copy.
     return download === null || (download.upTo === null && dated.length > 0) ? report : { ...report, download };

@@ -6,6 +6,7 @@ import type { RepeatingTask } from '../../../platform/tasks/repeating-task.js';
 import { SerialQueue } from '../../../platform/tasks/serial-queue.js';
 import { TaskRegistry } from '../../../platform/tasks/task-registry.js';
 import { DamageMarkService } from '../../backups/storage/damage-mark.service.js';
+import { FirstCopiesService } from '../../federation/invites/first-copies.service.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { CopyReportService } from '../../replication/copy-report.service.js';
 import { ReplicationLeaseService } from '../../replication/replication-lease.service.js';
@@ -42,6 +43,7 @@ export class SurvivalWorker implements OnApplicationBootstrap {
     private readonly coverage: CoverageService,
     private readonly oldFiles: OldFilesService,
     private readonly changes: PeerChangeService,
+    private readonly firstCopies: FirstCopiesService,
     @Inject(LOG) log: Log,
     taskRegistry: TaskRegistry,
   ) {
@@ -70,6 +72,7 @@ export class SurvivalWorker implements OnApplicationBootstrap {
         await this.changes.announce(membership);
         await this.#renewDates(membership, signal);
       }
+      await this.firstCopies.learn(membership);
       await this.oldFiles.deleteReplaced();
     });
   }
