@@ -1,4 +1,5 @@
-import { type ClientContext, TooFewGuardiansError } from '@wardkeep/client/internal';
+import { type ClaimOpenError, type ClientContext, TooFewGuardiansError } from '@wardkeep/client/internal';
+import { forgetQuestion, isClaimOpen } from '../support/without-asking.js';
 import type { Coverage } from './coverage.js';
 import { audit } from './invariants/audit.js';
 import { checkClaimColumns, checkVersionColumns } from './invariants/columns.js';
@@ -127,10 +128,17 @@ export class Life {
     return sleep(SETTLE_MS);
   }
 
+  /** Answers a device that asks about open claims. If null, it signs without an answer, as an old or altered app can. */
+  onQuestion: ((claims: ClaimOpenError['claims']) => Promise<void>) | null = null;
+
   /** Runs a client operation. */
   async onDevice<T>(device: Device, operation: (device: ClientContext) => Promise<T>): Promise<T> {
     const at = Date.now();
-    const result = await this.#runAcrossReshare(device, operation);
+    const result = await this.#runAcrossReshare(device, operation).catch(async (error: unknown) => {
+      if (!isClaimOpen(error)) throw error;
+      await (this.onQuestion?.((error as ClaimOpenError).claims) ?? forgetQuestion(device.context));
+      return this.#runAcrossReshare(device, operation);
+    });
     await noteTakenWills(this, device, at);
     return result;
   }

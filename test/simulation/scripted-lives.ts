@@ -4,6 +4,7 @@ import { FIRE_LIVES } from './fire-lives.js';
 import { checkClaimantMail, checkExtendedWait } from './invariants/cases.js';
 import { checkConditions } from './invariants/conditions.js';
 import { LIFE_EVENT_SCRIPTS } from './life-event-scripts.js';
+import { CLAIMED_OWNER_LIVES } from './claimed-owner-lives.js';
 import { CLOCK_LIVES } from './clock-lives.js';
 import { COPY_LIVES } from './copy-lives.js';
 import { DEATH_CHECK_LIVES } from './death-check-lives.js';
@@ -433,6 +434,7 @@ const OWNERS = {
   ...LIFE_EVENT_SCRIPTS,
   ...WALLET_LIVES,
   ...CLOCK_LIVES,
+  ...CLAIMED_OWNER_LIVES,
   ...RENEWAL_LIVES,
 };
 

@@ -40,6 +40,8 @@ const DURING: Menu = {
     the.changePlan,
     the.failRenewal,
     the.checkIn,
+    the.checkInAlive,
+    the.renewAlive,
     the.remove,
     the.plant,
     the.hold,

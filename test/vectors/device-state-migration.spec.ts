@@ -108,8 +108,8 @@ describe('when a state of version 1 or 2 is migrated', () => {
     );
   });
 
-  it.each(SCENES)('turns %s into the frozen state of version 3', async (scene) => {
-    expect(await migrated(states[scene])).toBe(inVersion3[scene]);
+  it.each(SCENES)('turns %s into the frozen state of version 3, which version 4 keeps', async (scene) => {
+    expect(await migrated(states[scene])).toBe(inVersion3[scene].replace('{"version":3,', '{"version":4,'));
   });
 
   it.each(SCENES)('shows the same overview of %s, and leaves the store as it is', async (scene) => {

@@ -29,6 +29,8 @@ const read = (name: string): unknown =>
 const first = read('device-state') as Vector;
 /** The same state in version 3, and further ones that together have every member which that version added. */
 const third = read('device-state-3') as Vector & { readonly states: Record<string, string> };
+/** The same for version 4. */
+const fourth = read('device-state-4') as typeof third;
 const imported = async (text: string, passphrase?: string): Promise<DeviceStore> => {
   const store = memoryStore();
   await importState({ store }, text, passphrase === undefined ? {} : { passphrase });
@@ -39,6 +41,7 @@ const imported = async (text: string, passphrase?: string): Promise<DeviceStore>
 describe.each([
   [1, first],
   [3, third],
+  [4, fourth],
 ])('when a device state of version %i is read', (_version, vector) => {
   it('reads the stored state', async () => {
     const state = await readState({ store: memoryStore(vector.stored) });
@@ -53,18 +56,21 @@ describe.each([
   });
 
   it('imports what was exported, with and without a passphrase', async () => {
-    expect(await (await imported(vector.sealed, vector.passphrase)).load()).toBe(third.stored);
-    expect(await (await imported(vector.plain)).load()).toBe(third.stored);
+    expect(await (await imported(vector.sealed, vector.passphrase)).load()).toBe(fourth.stored);
+    expect(await (await imported(vector.plain)).load()).toBe(fourth.stored);
   });
 
-  it('exports to the frozen text of version 3', async () => {
+  it('exports to the frozen text of version 4', async () => {
     const context = { store: memoryStore(vector.stored), rng: seededRng('device-state') };
-    expect(await exportState(context, vector.passphrase)).toBe(third.sealed);
+    expect(await exportState(context, vector.passphrase)).toBe(fourth.sealed);
   });
 });
 
-it.each(Object.entries(third.states))('writes the state "%s" of version 3 as it was read', async (_name, stored) => {
-  const store = memoryStore(stored);
-  await changeState({ store }, (state) => state);
-  expect(await store.load()).toBe(stored);
-});
+it.each([...Object.entries(third.states), ...Object.entries(fourth.states)])(
+  'writes the state "%s" as it was read, in version 4',
+  async (_name, stored) => {
+    const store = memoryStore(stored);
+    await changeState({ store }, (state) => state);
+    expect(await store.load()).toBe(stored.replace('{"version":3,', '{"version":4,'));
+  },
+);

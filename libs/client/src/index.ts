@@ -18,6 +18,8 @@ export { exportState, importState } from './device/export-state.js';
 // Errors and outcomes
 export {
   ClaimClosedError,
+  ClaimOpenError,
+  type OpenClaim,
   type Dispute,
   FederationSplitError,
   InputError,
@@ -122,7 +124,8 @@ export type { SecretWarning } from './secrets/secret-warning.js';
 export { sendMailCode, type MailCodeSent } from './owner/send-mail-code.js';
 export { subscribeToPush, type PushInput } from './owner/subscribe-to-push.js';
 export type { VaultOfShare, VaultShare } from './owner/vault-share/read-vault-share.js';
-export { veto, type VetoInput, type VetoOutcome } from './owner/veto.js';
+export { answerRelease, confirmOwnClaim } from './owner/answers.js';
+export { veto, vetoFromWarning, type VetoInput, type VetoOutcome } from './owner/veto.js';
 
 // Claimants: an owner on a new device, or the executor who opens an inheritance claim
 export { addEvidence, type AddEvidenceInput } from './claimant/add-evidence.js';

@@ -63,6 +63,7 @@ export * from './federation/list-unreachable-guardians.js';
 export * from './items/own-item.js';
 export * from './items/own-items.js';
 export * from './items/remove-beneficiary.js';
+export * from './owner/answers.js';
 export * from './owner/calendar-day.js';
 export * from './owner/can-enrol-without-spare.js';
 export * from './owner/change-owner-contact.js';

@@ -8,7 +8,7 @@ import { type FuzzTarget, textParser } from '../target.js';
 const PLAIN = 'wardkeep-state-plain:1:';
 const { stored } = frozen('device-state', z.object({ stored: z.string() }));
 const scenes = z.object({ states: z.object({ recovered: z.string(), unconfirmedTakeOver: z.string() }) });
-const RECOVERIES = ['device-states-to-migrate', 'device-state-3'].flatMap((name) =>
+const RECOVERIES = ['device-states-to-migrate', 'device-state-3', 'device-state-4'].flatMap((name) =>
   Object.values(frozen(name, scenes).states),
 );
 const EMPTY = JSON.stringify({ version: 1, federations: [], owners: [], backups: [], enrolments: [], claims: [] });

@@ -8,7 +8,15 @@ export const CALLS: Readonly<Record<string, readonly string[]>> = {
   guardians: ['fetchGuardians', 'joinedGuardians'],
   protect: ['protectWallet', 'canEnrolWithoutSpare'],
   check: ['checkWallets'],
-  respond: ['checkIn', 'veto', 'fetchConditions', 'chooseConditions'],
+  respond: [
+    'checkIn',
+    'veto',
+    'vetoFromWarning',
+    'confirmOwnClaim',
+    'answerRelease',
+    'fetchConditions',
+    'chooseConditions',
+  ],
   restore: ['restoreWallet', 'otherSpellings'],
   finish: ['restoreDeletedWill', 'finishRecovery', 'withdrawClaim', 'dropClaim'],
 };

@@ -1,3 +1,4 @@
+export { checkInAlive, renewAlive, tapAsWidower } from './answer-claims.js';
 export { approve, match } from './approve.js';
 export { bounce } from './bounce.js';
 export { changePlan } from './change-plan.js';

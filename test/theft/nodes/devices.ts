@@ -8,6 +8,7 @@ import {
   type Plan,
   type StatementId,
 } from '@wardkeep/protocol/internal';
+import { withoutAsking } from '../../support/without-asking.js';
 import type { Federation } from '../../simulation/world/federation.js';
 import { sleep } from '../../simulation/world/virtual-time.js';
 import { type Change, type Claim, HER_DELAY_DAYS, heirWith, peopleOf, POSTPONEMENT, termsOf } from '../world.js';
@@ -120,7 +121,11 @@ export class Devices {
 
   async sign(signer: Signer, item: string, change: Change): Promise<Pick<Signed, 'heir'> | null> {
     const context = await this.#deviceFor(signer, item);
-    if (context === null) return null;
+    // The histories choose their vetoes themselves, and the nodes must be safe without the device's question.
+    return context && withoutAsking(context, () => this.#sign(context, signer, item, change));
+  }
+
+  async #sign(context: client.ClientContext, signer: Signer, item: string, change: Change) {
     const backupId = this.backupIds.get(item)!;
     if (change.kind === 'version') return unlessRefused(this.#save(context, signer, change));
     if (change.kind === 'addition') return unlessRefused(this.#add(context, backupId, change.person));

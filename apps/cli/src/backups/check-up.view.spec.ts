@@ -105,7 +105,8 @@ describe('when a check-up finds that guardians have changed', () => {
     ['a releasable claim', { claims: [claim('releasable')] }, false],
     ['a release', { claims: [claim('released')] }, false],
     ['a claim on another item', { claims: [{ ...claim('vetoed'), otherItem: claim('waiting') }] }, false],
-    ['a release of another item', { otherReleases: [{ claimId: 'c', backupId: 'd' }] }, false],
+    ['a release of another item', { exposures: [{ backupId: 'd', kind: null }] }, false],
+    ['a pending veto', { pendingVetoes: [{ claimId: 'c' }] }, false],
     ['a death notice', { deaths: [{ backupId: 'b', heardAt: 0, answerBy: 1, isAnswered: false }] }, false],
     ['no word about claims', { claimsKnown: false }, false],
     ['a deletion', { backups: [{ ...HELD, deletedFrom: 1 }] }, false],
@@ -250,8 +251,12 @@ it('asks the owner to repeat a change that the guardians have forgotten', () => 
 });
 
 it('reports the release of an item that this device lacks', () => {
-  const text = checkUpLines({ ...NO_FINDINGS, claims: [], otherReleases: [{ claimId: 'c', backupId: 'will' }] }).join();
-  expect(text).toMatch(/RELEASED: claim c .* item will.*move your funds/);
+  const text = checkUpLines({
+    ...NO_FINDINGS,
+    claims: [],
+    exposures: [{ backupId: 'will', kind: null }] as never,
+  }).join();
+  expect(text).toMatch(/RELEASED: .* item will.*move your funds.*wardkeep answer moved --backup=will/);
   expect(text).not.toContain('No claims');
 });
 

@@ -1,4 +1,4 @@
-import { type CheckUpResult, isInOtherEpoch } from '@wardkeep/client/internal';
+import { type CheckUpResult, type Exposure, isInOtherEpoch, type PendingVeto } from '@wardkeep/client/internal';
 import { isClosedStatus, verificationWords } from '@wardkeep/protocol/internal';
 import { CliError } from '../command/cli-error.js';
 import { formatTime } from '../terminal/time.js';
@@ -24,7 +24,8 @@ export function checkUpLines(
   {
     backups,
     claims,
-    otherReleases = [],
+    exposures = [],
+    pendingVetoes = [],
     otherBackups = [],
     deaths,
     moved,
@@ -32,7 +33,7 @@ export function checkUpLines(
     claimsKnown,
     clockAheadMs,
     guardians,
-  }: CheckUpView,
+  }: CheckUpView & { readonly exposures?: readonly Exposure[]; readonly pendingVetoes?: readonly PendingVeto[] },
   willIds: readonly string[] = [],
   opened: readonly { readonly claimId: string }[] = [],
 ): string[] {
@@ -51,11 +52,17 @@ export function checkUpLines(
     ),
     ...postQuantumAdvice(checked).map(calm),
     ...[...notices.values()].flatMap(deathLines),
-    ...otherReleases.flatMap(({ claimId, backupId }) => [
-      `RELEASED: claim ${claimId} has opened or taken over your item ${backupId}, which is not on this device.`,
-      '  If that was not you, move your funds and call your guardians.',
+    ...exposures.flatMap(({ backupId, kind }) => [
+      `RELEASED: ${RELEASES[kind ?? 'other'].replace('ID', () => backupId)}.`,
+      '  If that was not you, move your funds and call your guardians. Renewing the backup does not take the secret back.',
+      `  Afterwards: wardkeep answer moved --backup=${backupId}. If it was you: wardkeep answer mine --backup=${backupId}`,
     ]),
-    ...(claims.length + otherReleases.length === 0 && claimsKnown ? [calm(noClaimsLine(backups))] : []),
+    ...[...new Set(pendingVetoes.map(({ claimId }) => claimId))].map(
+      (id) => `VETO NOT CONFIRMED: claim ${id} may go on. Each check-up sends the veto again. Call your guardians.`,
+    ),
+    ...(claims.length + exposures.length + pendingVetoes.length === 0 && claimsKnown
+      ? [calm(noClaimsLine(backups))]
+      : []),
     ...(claimsKnown ? [] : ['UNKNOWN whether there are claims.']),
     ...[...new Set(claims.map(({ claimId }) => claimId))].flatMap((id) =>
       claimLines(
@@ -79,7 +86,12 @@ const noClaimsLine = (backups: CheckUpView['backups']): string =>
     ? `The guardians report no claim, but this device may not see one on a ${backups.some(({ isRecoveryForgotten }) => isRecoveryForgotten) ? 'forgotten' : 'LOST'} backup.`
     : 'No claims to warn you about.';
 
-const OPENED = '  It has opened this backup. If that was not you, move your funds and call your guardians.';
+const RELEASES = {
+  recovery: 'another device has recovered your backup ID',
+  inheritance: 'an heir has received your backup ID',
+  other: 'a claim has opened or taken over your item ID, which is not on this device',
+};
+const OPENED = '  It has opened this backup.';
 const WILL_MOVED =
   '  It has taken over this will unopened, unless you could recover it yourself then. If that was not you, call your guardians.';
 
@@ -241,7 +253,6 @@ export function claimViews(claims: CheckUpResult['claims']): OwnerClaimView[] {
 export function checkUpView({
   backups,
   claims,
-  otherReleases,
   otherBackups,
   deaths,
   outcomes,
@@ -263,7 +274,6 @@ export function checkUpView({
     })),
     claims: claimViews(claims),
     ...(otherBackups && { otherBackups }),
-    ...(otherReleases && { otherReleases }),
     deaths,
     guardians: outcomes,
   };

@@ -25,6 +25,7 @@ import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js
 import { IDENTITY_HELP } from '../input/identity.js';
 import { enrolledMailLines } from '../notifications/mail.command.js';
 import { chooseOwnBackup, choosePending, OWN_BACKUP_OPTION, pathsOf } from './choose-backup.js';
+import { askingAboutClaims } from './open-claims.js';
 import { ACCEPT_LOSS_OPTION, acceptLossField, askConsent, confirmSideEffect } from './consent.js';
 import {
   BACKUP_OPTIONS,
@@ -95,7 +96,9 @@ export function addEnrolCommands(program: Command, session: Session): void {
             ...(await ownerDefaults(context, { ...given, label: given.secrets[0]?.label ?? '' })),
           };
           const shares = await inspectVaultShares(context, request);
-          const enrolling = enrol(context, { ...request, withoutSpare, mayMakeNewKey: call.options.newKey });
+          const enrolling = askingAboutClaims(context, call.terminal, () =>
+            enrol(context, { ...request, withoutSpare, mayMakeNewKey: call.options.newKey }),
+          );
           const result = await withSpareAdvice(context, call, enrolling);
           const mail = await enrolledMailLines(context, result.backupId, call.isJson ? undefined : call.terminal);
           return outcome({ ...result, mail }, 'Enrolled.', input, shares);
@@ -150,9 +153,10 @@ async function renewBackup(call: Call<z.infer<typeof renewalSchema>>): Promise<C
       const { isPhraseUntested, ...left } = await withBeneficiaries(context, given, beneficiaries, input);
       const request = { ...left, isNewMemorable: call.options.newMemorable };
       const shares = await inspectVaultShares(context, request);
-      const preview = withUntestedPhrase(await previewRenewal(context, request), isPhraseUntested);
+      const asking = <T>(operation: () => Promise<T>) => askingAboutClaims(context, call.terminal, operation);
+      const preview = withUntestedPhrase(await asking(() => previewRenewal(context, request)), isPhraseUntested);
       const consent = await askConsent(preview, acceptLoss, call.terminal);
-      const result = await withMail(context, await renew(context, { ...request, consent }));
+      const result = await withMail(context, await asking(() => renew(context, { ...request, consent })));
       const names = (await listNameChanges(context)).length === 0 ? [] : (await showNameChanges(context)).text;
       const { json, text } = outcome(result, 'Renewed.', input, shares);
       return { json: { ...json, differences: preview.differences }, text: [...text, ...names] };
@@ -176,7 +180,9 @@ async function resume(
       const remedy = `to undo the deletion, run wardkeep renew --resume --accept-loss --backup=${pending.backupId}`;
       await confirmSideEffect({ warning: UNDELETES, remedy }, acceptLoss, call.terminal);
     }
-    const resumed = resumeEnrolment(context, pending?.backupId, { minReceipts, withoutSpare });
+    const resumed = askingAboutClaims(context, call.terminal, () =>
+      resumeEnrolment(context, pending?.backupId, { minReceipts, withoutSpare }),
+    );
     return withMail(context, await withSpareAdvice(context, call, resumed, pending));
   });
   return outcome(result, done);

@@ -3,12 +3,17 @@ import {
   checkUp,
   deleteBackup,
   dropEnrolment,
+  exposuresOf,
+  FederationSplitError,
+  findWarnedClaim,
   finishEnrolments,
   haveOtherKeys,
   isInOtherEpoch,
+  pendingVetoesOf,
   readState,
   refreshFederation,
   veto,
+  vetoFromWarning,
 } from '@wardkeep/client/internal';
 import { LIMITS, verificationWords } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
@@ -22,13 +27,15 @@ import { checkUpLines, findUnknownClaimsError, checkUpView } from './check-up.vi
 import { enrolmentLines } from './pending-enrolments.view.js';
 import { chooseOwnBackup, chooseOwner, findUnfinished, OWN_BACKUP_OPTION, willIdsOf } from './choose-backup.js';
 import { unwarnedLines } from '../notifications/mail.command.js';
+import { addAnswerCommand } from './answer.command.js';
+import { askingAboutClaims } from './open-claims.js';
 import { addRehearseCommand } from './rehearse.command.js';
 import { addTestPhraseCommand } from './test-phrase.command.js';
 import { chooseClaim, MIN_ID_PREFIX, vetoEach, vetoLines } from './veto-claim.js';
 import { fetchUnrestored, unrestoredLines } from './unrestored.js';
 
 const UNCONFIRMED_VETO =
-  'NOT CONFIRMED: too few guardians have your veto, so the claim may go on. Run wardkeep veto again until it succeeds, and call your guardians, who can pause or reject the claim.';
+  'NOT CONFIRMED: too few guardians have confirmed your veto, so the claim may go on. Run wardkeep veto again until it succeeds, and call your guardians, who can pause or reject the claim.';
 
 /** `check-up`, `check-in`, `rehearse`, `veto` and `delete`. */
 export function addOwnBackupCommands(program: Command, session: Session): void {
@@ -51,8 +58,11 @@ export function addOwnBackupCommands(program: Command, session: Session): void {
           state: await readState(context),
         };
       });
+      const [exposures, pendingVetoes] = [exposuresOf(state), pendingVetoesOf(state)];
       const view = {
         ...checkUpView(found),
+        ...(exposures.length > 0 && { exposures }),
+        ...(pendingVetoes.length > 0 && { pendingVetoes }),
         ...(enrolments.length > 0 && { enrolments }),
         ...(unrestored.length > 0 && { unrestored }),
       };
@@ -74,6 +84,7 @@ export function addOwnBackupCommands(program: Command, session: Session): void {
   defineCommand(program, session, {
     usage: 'check-in',
     summary: 'tell the guardians that you are alive; to stop a claim, use veto',
+    help: 'While a claim of your death is open, it asks who you are, and then vetoes that claim. Without a terminal it fails instead.',
     options: {
       ...STATE_OPTION,
       '--backup <id>': 'any one of your backups; required if this folder may hold several people’s',
@@ -83,7 +94,9 @@ export function addOwnBackupCommands(program: Command, session: Session): void {
       const { state, backup } = call.options;
       const { backupIds, at, outcomes } = await withDevice(call, state, async (context) => {
         const chosen = await chooseOwner(context, backup);
-        return checkInForOwner(context, [chosen.backupId], chosen.federationId);
+        return askingAboutClaims(context, call.terminal, () =>
+          checkInForOwner(context, [chosen.backupId], chosen.federationId),
+        );
       });
       return {
         json: { backupId: backupIds[0], backupIds, at, guardians: outcomes },
@@ -94,11 +107,12 @@ export function addOwnBackupCommands(program: Command, session: Session): void {
 
   addRehearseCommand(program, session);
   addTestPhraseCommand(program, session);
+  addAnswerCommand(program, session);
 
   defineCommand(program, session, {
     usage: 'veto [claim]',
     args: [
-      `claim id, its first ${String(MIN_ID_PREFIX)} or more characters, or six words; optional if there is only one claim`,
+      `claim id, its first ${String(MIN_ID_PREFIX)} or more characters, six words, or the link in a warning; optional if there is only one claim`,
     ],
     summary: 'stop a claim on your backups that you did not open',
     options: {
@@ -109,11 +123,26 @@ export function addOwnBackupCommands(program: Command, session: Session): void {
     async run(call) {
       const { state, backup } = call.options;
       const warnIfUnconfirmed = (error: unknown): never => {
-        if (failureOf(error).code === 'TOO_FEW_GUARDIANS') call.terminal.err(`${UNCONFIRMED_VETO}\n`);
+        if (['TOO_FEW_GUARDIANS', 'FEDERATION_SPLIT'].includes(failureOf(error).code))
+          call.terminal.err(`${UNCONFIRMED_VETO}\n`);
         throw error;
       };
       const { claimId, backupIds, guardians, text } = await withDevice(call, state, async (context) => {
-        const found = await checkUp(context);
+        const warned = findWarnedClaim(call.args[0] ?? '');
+        const vetoUnseen = async (id: string) => {
+          const outcomes = await vetoFromWarning(context, id).catch(warnIfUnconfirmed);
+          const isVoid = outcomes.some((outcome) => outcome.isVoid);
+          const lines = isVoid
+            ? vetoLines([], { claimId: id, backupIds: [] }, true)
+            : [`Vetoed: the claim “${verificationWords(id).join(' ')}” cannot open the backups in this folder.`];
+          return { claimId: id, backupIds: [], guardians: outcomes, text: lines };
+        };
+        const found = await checkUp(context).catch((error: unknown) => {
+          if (warned === null || !(error instanceof FederationSplitError)) throw error;
+          return warned;
+        });
+        if (typeof found === 'string') return vetoUnseen(found);
+        if (warned !== null && found.claims.every((claim) => claim.claimId !== warned)) return vetoUnseen(warned);
         const unknownClaims = findUnknownClaimsError(found);
         if (found.claims.length === 0 && unknownClaims !== null) {
           // After a reshare that this device has missed, only the refresh can name the guardians that are missing.
@@ -123,7 +152,7 @@ export function addOwnBackupCommands(program: Command, session: Session): void {
         }
         const { claims } = checkUpView(found);
         const only = backup === undefined ? undefined : await chooseOwnBackup(context, backup);
-        const chosen = chooseClaim(claims, call.args[0], only?.backupId);
+        const chosen = chooseClaim(claims, warned ?? call.args[0], only?.backupId);
         const submit = (backupId: string) => veto(context, { claimId: chosen.claimId, backupId });
         const results = await vetoEach(chosen.backupIds, submit, call.terminal).catch(warnIfUnconfirmed);
         const voided = results.find((outcomes) => outcomes.some(({ isVoid }) => isVoid));

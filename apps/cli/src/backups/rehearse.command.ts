@@ -6,6 +6,7 @@ import { defineCommand, type Session } from '../command/define-command.js';
 import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';
 import { readMemorable } from '../input/ask-secret.js';
 import { chooseOwnBackup, OWN_BACKUP_OPTION } from './choose-backup.js';
+import { askingAboutClaims } from './open-claims.js';
 
 /** Scripts rely on the exit code, so only a right answer succeeds. */
 function requireRight({ outcome, guessesLeft }: RehearsalResult): void {
@@ -32,7 +33,8 @@ export function addRehearseCommand(program: Command, session: Session): void {
       const result = await withDevice(call, state, async (context) => {
         const { backupId, federationId } = await chooseOwnBackup(context, backup);
         const memorable = await readMemorable(memorableFile, call.terminal, { isNew: false });
-        return { backupId, ...(await rehearse(context, { backupId, federationId, memorable })) };
+        const test = () => rehearse(context, { backupId, federationId, memorable });
+        return { backupId, ...(await askingAboutClaims(context, call.terminal, test)) };
       });
       requireRight(result);
       return { json: result, text: ['That is the right memorable information.'] };

@@ -75,7 +75,7 @@ export async function vetoEach<T extends readonly Pick<VetoOutcome, 'isVoid'>[]>
 /** Describes the effect of an accepted veto on each backup. */
 export function vetoLines(
   claims: readonly Pick<OwnerClaimView, 'claimId' | 'backupId' | 'words' | 'status' | 'otherItem'>[],
-  { claimId, backupIds }: ReturnType<typeof chooseClaim>,
+  { claimId, backupIds }: { readonly claimId: string; readonly backupIds: readonly string[] },
   isVoid = false,
 ): string[] {
   const vetoed = claims.filter((claim) => claim.claimId === claimId && backupIds.includes(claim.backupId));

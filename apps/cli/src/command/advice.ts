@@ -103,6 +103,8 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
     'Restore a share file of the current epoch. If there is none, wardkeep guardian status shows how to replace this node.',
   SCRIPT_NOT_SUPPORTED:
     'Type each name in one script, with a Unicode keyboard, or in Latin letters that you will always use.',
+  CLAIM_OPEN:
+    'Nothing was sent. If you are the owner, stop the claim: wardkeep veto "SIX WORDS". If it is your own recovery: wardkeep answer mine --claim=ID, with the id from wardkeep check-up. Then repeat this command.',
   CONDITIONS_UNCONFIRMED: 'Nothing was changed. To see the conditions, run: wardkeep policy choose',
   BACKUP_AMBIGUOUS:
     'No guess was used. Select the backup from before the device was lost: wardkeep claim recover --backup ID',

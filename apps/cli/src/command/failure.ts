@@ -46,6 +46,7 @@ const SHOWN = [
   'versions',
   'incomplete',
   'unavailable',
+  'claims',
 ] as const;
 
 /** Error classes that mean a guardian or the protocol rejected the request. */

@@ -3,7 +3,7 @@ import { REPORTED_KEY_ADVICE } from '../backups/overridden.view.js';
 
 /** A device never returns to an earlier epoch, so only a new folder works with guardians that have forgotten a reshare. */
 const FORGOTTEN_RESHARE_ADVICE = [
-  'This folder can neither see nor stop a claim. The link in a warning email, or any guardian, can pause one.',
+  'This folder cannot see claims. To stop one, take the link to your backups from its warning email: wardkeep veto "LINK". Any guardian can pause one.',
   'Call a guardian you know today, and ask whether they restored their nodes from files older than their last reshare.',
   'If so, a claim that you stopped may be running again. Have them reject every claim on you that is not yours.',
   'Then keep this folder, and open a new claim from an empty one, with an invite from that guardian: wardkeep claim open INVITE --state DIR',

@@ -1,7 +1,7 @@
 import { Button, Group } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import type { DeviceOverview, EnrolmentOverview, FederationView } from '@wardkeep/client/browser';
-import { EmptyState, Icon, Page, SectionCard } from '@wardkeep/ui';
+import { EmptyState, errorCode, Icon, Page, SectionCard } from '@wardkeep/ui';
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, useSearchParams } from 'react-router';
@@ -20,6 +20,7 @@ import { MoveKeysLink } from './key-address/move-keys-link.js';
 import { hasKeysInUse } from './key-address/search.js';
 import { type Notice, Ranked } from './notices/ranked.js';
 import { useBackupNotices } from './notices/use-backup-notices.js';
+import { VetoFromWarning } from './notices/veto-from-warning.js';
 import { UnrestoredNotice } from './unrestored-notice.js';
 import { useHealths } from './use-check-up.js';
 import { OtherItemsNotice } from './missing-items-notices.js';
@@ -126,6 +127,13 @@ export default function BackupsPage(): React.JSX.Element {
   // Preloads the `later` messages, or the page would flash when the guardians respond.
   useTranslation(['app', 'later']);
   const { data, error } = useOverview();
+  // A split stops everything but a veto.
+  if (errorCode(error) === 'FEDERATION_SPLIT')
+    return (
+      <Problem error={error}>
+        <VetoFromWarning />
+      </Problem>
+    );
   if (data === undefined) return error === null ? <Waiting /> : <Problem error={error} />;
   return <Backups overview={data} />;
 }

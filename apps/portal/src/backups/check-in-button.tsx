@@ -68,7 +68,7 @@ export function CheckInButton({ backups, federation, deaths = [], text }: CheckI
           {t('backups.checkedIn', { when: format.time(at) })}
         </Alert>
       ) : null}
-      {task.error === null ? null : <TooFewNotice error={task.error} federation={federation} />}
+      {task.error === null ? null : <TooFewNotice error={task.error} federation={federation} onAnswered={checkIn} />}
     </Stack>
   );
 }

@@ -13,6 +13,8 @@ interface ClaimAlarmProps {
   readonly claim: LiveClaim;
   readonly federation: FederationView;
   readonly clockAheadMs: number | undefined;
+  /** Whether an earlier veto is unconfirmed. */
+  readonly isPending: boolean;
   /** Told whether the guardians have blocked this device, so that its veto had no effect. */
   readonly onVeto: (isVoid: boolean) => void;
 }
@@ -38,7 +40,7 @@ function TimeLeft({
 }
 
 /** Warns the owner of a recovery or inheritance claim, and offers a veto. */
-export function ClaimAlarm({ claim, federation, clockAheadMs, onVeto }: ClaimAlarmProps): React.JSX.Element {
+export function ClaimAlarm({ claim, federation, clockAheadMs, isPending, onVeto }: ClaimAlarmProps): React.JSX.Element {
   const { t } = useTranslation('later');
   const format = useFormat();
   const { task, effect, veto } = useVeto(federation, onVeto);
@@ -84,7 +86,9 @@ export function ClaimAlarm({ claim, federation, clockAheadMs, onVeto }: ClaimAla
           <Text fw={600}>{t(isOfHeirs ? 'family.alarm.advice' : 'alarm.advice')}</Text>
         )}
         {effect === 'void' ? <Text fw={700}>{t('alarm.overridden.veto')}</Text> : null}
-        {task.error === null ? null : <Text fw={700}>{t('alarm.notStopped')}</Text>}
+        {task.error !== null || (isPending && !task.isRunning && effect === null) ? (
+          <Text fw={700}>{t('alarm.notStopped')}</Text>
+        ) : null}
         {task.error === null ? null : <TooFewNotice error={task.error} federation={federation} />}
         {task.isRunning ? (
           <GuardianProgress progress={task.progress} federation={federation} />

@@ -23,7 +23,6 @@ export function keepWarnings(shown: CheckUpResult | undefined, latest: CheckUpRe
     ({ backupId }) => !latest.isHeard && !latest.deaths.some((each) => each.backupId === backupId),
   );
   return {
-    ...(shown.otherReleases !== undefined && { otherReleases: shown.otherReleases }),
     ...(shown.otherBackups !== undefined && { otherBackups: shown.otherBackups }),
     ...latest,
     claims: [...latest.claims, ...claims],

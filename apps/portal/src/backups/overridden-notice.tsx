@@ -1,8 +1,10 @@
 import { Alert, Button, Stack, Text } from '@mantine/core';
 import type { FederationView } from '@wardkeep/client/browser';
+import { ClaimOpenError } from '@wardkeep/client/internal';
 import { errorCode, ErrorNotice, Icon } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
+import { ClaimQuestion } from './claim-question.js';
 import { GuardianContacts } from './enrolment/federation-check.js';
 
 function BringKeysButton(): React.JSX.Element {
@@ -21,6 +23,7 @@ export function EnrolmentError(props: {
 }): React.JSX.Element {
   const { t } = useTranslation();
   const { error, onNewKey } = props;
+  if (error instanceof ClaimOpenError) return <ClaimQuestion claims={error.claims} />;
   if (errorCode(error) !== 'OWNER_KEY_OVERRIDDEN') return <ErrorNotice error={error} />;
   return (
     <ErrorNotice error={error}>

@@ -2,7 +2,15 @@ import { describe, expect, it } from '@jest/globals';
 import type { DeviceOverview } from '@wardkeep/client/browser';
 import { flowToInstallFor } from './install-flow.js';
 
-const EMPTY: DeviceOverview = { federations: [], backups: [], enrolments: [], claims: [], joins: [] };
+const EMPTY: DeviceOverview = {
+  federations: [],
+  backups: [],
+  enrolments: [],
+  claims: [],
+  joins: [],
+  exposures: [],
+  pendingVetoes: [],
+};
 
 describe('the prompt to install the app first', () => {
   it.each([

@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 
 /** A full-page error. */
-export function Problem({ error }: { readonly error: unknown }): React.JSX.Element {
+export function Problem({ error, children }: React.PropsWithChildren<{ readonly error: unknown }>): React.JSX.Element {
   const { t } = useTranslation();
   return (
     <Page title={t('shell.problem')}>
@@ -13,6 +13,7 @@ export function Problem({ error }: { readonly error: unknown }): React.JSX.Eleme
           {t('shell.toStart')}
         </Button>
       </ErrorNotice>
+      {children}
     </Page>
   );
 }

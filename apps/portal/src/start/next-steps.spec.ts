@@ -18,7 +18,16 @@ const claim = (claimId: string, openedAt: number, status?: 'right' | 'wrong'): C
 const enrolment = (backupId: string, startedAt: number): EnrolmentOverview =>
   ({ backupId, startedAt, label: 'wallet' }) as unknown as EnrolmentOverview;
 const overview = (given: Partial<DeviceOverview>): DeviceOverview => {
-  return { federations: [], backups: [], enrolments: [], claims: [], joins: [], ...given };
+  return {
+    federations: [],
+    backups: [],
+    enrolments: [],
+    claims: [],
+    joins: [],
+    exposures: [],
+    pendingVetoes: [],
+    ...given,
+  };
 };
 
 describe('when the start page suggests next steps', () => {

@@ -38,7 +38,8 @@ export { ownerDefaults } from '../owner/life-events/owner-defaults.js';
 export { readPolicy } from '../owner/read-policy.js';
 export { resumeEnrolment } from '../owner/resume-enrolment.js';
 export { subscribeToPush } from '../owner/subscribe-to-push.js';
-export { veto } from '../owner/veto.js';
+export { veto, vetoFromWarning } from '../owner/veto.js';
+export { answerRelease, confirmOwnClaim } from '../owner/answers.js';
 export { deviceOverview as overview };
 
 /** The first argument of every function. */

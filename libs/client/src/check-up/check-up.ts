@@ -36,14 +36,11 @@ import {
   responsesIn,
   type VerifiedHealth,
 } from './assess-backups.js';
-import {
-  releasedToHeirs,
-  findAttendedRestores,
-  deathReports,
-  otherBackupsIn,
-  otherReleasesIn,
-  versionInForce,
-} from './findings.js';
+import { findAttendedRestores, deathReports, otherBackupsIn, otherReleasesIn, versionInForce } from './findings.js';
+import { saveExposures } from './exposures.js';
+import { haveOtherKeys } from '../core/other-keys.js';
+import { sendUnconfirmed } from '../core/send-unconfirmed.js';
+import { resendPendingVetoes, storedVetoesOf } from '../owner/veto.js';
 import { requestHealthOf } from '../owner/health/request.js';
 import type { CheckUpResult, EpochTransition, ReportedClaim } from '../owner/health/result.js';
 import { isSameBackup } from '../owner/enrolment/seal-version.js';
@@ -55,7 +52,8 @@ import { mayBeOutranked, reaffirmPolicy } from '../owner/reaffirm-policy.js';
  * Challenges every guardian, with a fresh nonce, to prove that it holds its parts of this device's backups, and
  * collects the claims on them. After an epoch transition it asks the new guardians and stores the new epoch parts.
  * It also signs the standing policy again where `dropEnrolment` or `recover` could not, and completes a take-over
- * whose responses were lost, or of a will whose wait is over.
+ * whose responses were lost, or of a will whose wait is over. It resends vetoes that guardians may lack, and stores the
+ * releases that `answerRelease` answers.
  *
  * @example
  * ```ts
@@ -68,6 +66,7 @@ import { mayBeOutranked, reaffirmPolicy } from '../owner/reaffirm-policy.js';
  */
 export async function checkUp(context: ClientContext, federationId?: FederationId): Promise<CheckUpResult> {
   await cryptoReady();
+  await resendPendingVetoes(context, federationId);
   const known = await openFederation(context, federationId);
   await eraseLeftoverBlinds(context);
   await confirmTakeOvers(context, known);
@@ -93,22 +92,29 @@ export async function checkUp(context: ClientContext, federationId?: FederationI
   const { size } = (firstKey?.federation ?? known).config;
   const responses = perOwnerKey.flatMap((each) => [...responsesIn(each.outcomes)]);
   const state = await readState(context);
-  const otherReleases = otherReleasesIn(responses, state, size);
   const otherBackups = perOwnerKey.flatMap((each) => otherBackupsIn(each.outcomes, state, size));
-  await saveReleasedToHeirs(context, known.federationId, releasedToHeirs(claims, size));
+  const others = otherReleasesIn(responses, state, size);
+  await saveExposures(context, { federationId: known.federationId, size, claims, others });
   const isHeard = perOwnerKey.every(({ federation, outcomes }) => {
     const answered = outcomes.flatMap(({ kind, index }) => (kind === 'ok' ? [parseGuardianIndex(index)] : []));
     // A set large enough to reject a claim intersects every approving quorum.
     return federation.config.size.hasClosingRejections(answered);
   });
   const outcomes = perOwnerKey.flatMap((each) => each.outcomes);
+  // Nodes that have forgotten a reshare may have forgotten her vetoes too, and the device cannot ask them.
+  const vetoes = haveOtherKeys(summarizeOutcomes(outcomes)) ? storedVetoesOf(state, known.federationId) : [];
+  if (vetoes.length > 0)
+    await sendUnconfirmed(
+      context,
+      known.federationId,
+      vetoes.map(({ text }) => text),
+    );
   // If enough guardians responded, a clock complaint from another one is ignored.
   const clockAheadMs =
     firstKey === undefined || isHeard ? null : await findClockSkew(context, firstKey.federation.guardians, outcomes);
   return {
     backups: healths.map(({ health }) => health),
     claims,
-    ...(otherReleases.length > 0 && { otherReleases }),
     ...(otherBackups.length > 0 && { otherBackups }),
     deaths: perOwnerKey.flatMap(({ outcomes: each }) => deathReports(responsesIn(each))),
     isHeard,
@@ -183,22 +189,6 @@ async function saveLearned(context: ClientContext, checked: readonly CheckedBack
       const found = changed.find(({ stored }) => isSameBackup(stored, backup) && stored.manifest === backup.manifest);
       return found === undefined ? backup : { ...backup, ...found.learned };
     }),
-  }));
-}
-
-/** Stored locally, because guardians eventually delete their claims while the heirs still have the secrets. */
-async function saveReleasedToHeirs(
-  context: ClientContext,
-  federationId: FederationId,
-  handed: ReadonlySet<string>,
-): Promise<void> {
-  if (handed.size === 0) return;
-  const heirsSince = federationTime(context, { federationId });
-  await changeState(context, (state) => ({
-    ...state,
-    backups: state.backups.map((backup) =>
-      handed.has(backup.backupId) && backup.federationId === federationId ? { heirsSince, ...backup } : backup,
-    ),
   }));
 }
 

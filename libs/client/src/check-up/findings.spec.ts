@@ -1,7 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { FederationSize, statementIdField, type BackupId } from '@wardkeep/protocol/internal';
-import { takeOverOf, releasedToHeirs, deathReports, mailSendersOf, findAttendedRestores } from './findings.js';
-import type { ReportedClaim } from '../owner/health/result.js';
+import { takeOverOf, deathReports, mailSendersOf, findAttendedRestores } from './findings.js';
 
 const SIZE = FederationSize.of(5, 3, 3);
 const takeOver = (at: number, approvals = 3, backupId = 'mine') => ({ takeOvers: [{ backupId, at, approvals }] });
@@ -24,27 +23,6 @@ describe('when guardians report that a backup was taken over', () => {
       [4, { takeOvers: [] }],
     ]);
     expect(takeOverOf('mine', answers, SIZE)).toBeNull();
-  });
-});
-
-const size = FederationSize.defaults(5);
-const claim = (kind: ReportedClaim['kind'], ...statuses: string[]): ReportedClaim =>
-  ({
-    backupId: 'b',
-    kind,
-    reports: new Map(statuses.map((status, at) => [at + 1, { status }])),
-  }) as unknown as ReportedClaim;
-
-describe('when guardians report a release to heirs', () => {
-  const released = Array.from({ length: size.recoverThreshold }, () => 'released');
-
-  it('accepts t reports', () => {
-    expect([...releasedToHeirs([claim('inheritance', ...released, 'waiting')], size)]).toEqual(['b']);
-  });
-
-  it('ignores fewer than t reports, and recovery claims', () => {
-    const few = claim('inheritance', ...released.slice(1), 'waiting', 'vetoed');
-    expect(releasedToHeirs([few, claim('recovery', ...released)], size).size).toBe(0);
   });
 });
 

@@ -11,7 +11,7 @@ import {
 } from '@wardkeep/protocol/internal';
 import { groupByAgreement, type StoredBackup, median, type DeviceState, type Outcome } from '../core/index.js';
 import { isSameBackup } from '../owner/enrolment/seal-version.js';
-import type { AttendedRestores, BackupHealth, DeathReport, ReportedClaim, TakeOver } from '../owner/health/result.js';
+import type { AttendedRestores, BackupHealth, DeathReport, TakeOver } from '../owner/health/result.js';
 import { standingOf, type StandingReport } from '../owner/health/standing.js';
 
 /** Null if the device still owns the backup. Needs t reports, so Byzantine guardians alone cannot fake it. */
@@ -28,19 +28,10 @@ export function takeOverOf(
   return { at: median(reports.map(({ at }) => at)), approvals: median(reports.map(({ approvals }) => approvals)) };
 }
 
-/** The ids of backups that t guardians report as released: recovery takes t, and one of any t is honest. */
-export function releasedToHeirs(claims: readonly ReportedClaim[], size: FederationSize): ReadonlySet<string> {
-  const handed = claims.filter(({ kind, reports }) => {
-    const released = [...reports].filter(([, { status }]) => status === 'released');
-    return kind === 'inheritance' && size.hasRecoverQuorum(released.map(([index]) => parseGuardianIndex(index)));
-  });
-  return new Set(handed.map(({ backupId }) => backupId));
-}
-
-/** The releases that t guardians report, except of this device's items or to its own claims. */
+/** The releases that t guardians report, except of this device's items. */
 export function otherReleasesIn(
   responses: readonly (readonly [number, Pick<CheckUpResponse, 'otherReleases'>])[],
-  device: Pick<DeviceState, 'backups' | 'claims'>,
+  device: Pick<DeviceState, 'backups'>,
   size: FederationSize,
 ): NonNullable<CheckUpResponse['otherReleases']> {
   const entries = responses.flatMap(([index, { otherReleases = [] }]) =>
@@ -49,7 +40,6 @@ export function otherReleasesIn(
   return groupByAgreement(entries, ({ claimId, backupId }) => `${claimId}/${backupId}`)
     .filter(({ indexes }) => size.hasRecoverQuorum(indexes.map(parseGuardianIndex)))
     .map(({ value }) => value)
-    .filter(({ claimId }) => device.claims.every((own) => own.claimId !== claimId))
     .filter(({ backupId }) => device.backups.every((own) => own.backupId !== backupId));
 }
 

@@ -8,11 +8,8 @@ const size = { hasRecoverQuorum: (indexes: number[]) => indexes.length >= 2 };
 it.each([
   ['t guardians', [1, 2], {}, [release]],
   ['one guardian twice', [1, 1], {}, []],
-  ["t guardians, to this device's claim", [1, 2], { claims: [release] }, []],
   ['t guardians, of an item on this device', [1, 2], { backups: [release] }, []],
 ])('decides whether to warn of a release reported by %s', (_, indexes, device, warned) => {
   const responses = indexes.map((index) => [index, { otherReleases: [release] }] as const);
-  expect(otherReleasesIn(responses as never, { claims: [], backups: [], ...device } as never, size as never)).toEqual(
-    warned,
-  );
+  expect(otherReleasesIn(responses as never, { backups: [], ...device } as never, size as never)).toEqual(warned);
 });

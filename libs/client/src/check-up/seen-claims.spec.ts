@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import type { CheckUpResult } from '../owner/health/result.js';
 import type { DeviceOverview } from '../device/views.js';
 import { encodeBase64url } from '@wardkeep/crypto/internal';
-import { liveClaims, recoveredElsewhere } from './seen-claims.js';
+import { finishedElsewhere, liveClaims } from './seen-claims.js';
 
 const id = (byte: number): string => encodeBase64url(new Uint8Array(32).fill(byte));
 const report = (status: string, approvals: number) => {
@@ -55,13 +55,10 @@ describe('when a check-up reports claims', () => {
     const claim = seen(1, ...reports);
     expect(liveClaims([{ ...claim, kind: 'inheritance' }], [], SIZE)).toEqual([]);
     const recovery = [{ ...claim, kind: 'recovery' as const }];
-    const madeAt = (committedAt: number) => [{ backupId: 'b', committedAt }] as unknown as DeviceOverview['backups'];
     expect(liveClaims(recovery, [], SIZE)).toEqual([]);
-    expect(recoveredElsewhere(recovery, { claims: [], backups: madeAt(1) }, SIZE)).toEqual(['b']);
-    const wills = madeAt(1).map((each) => ({ ...each, isWill: true }));
-    expect(recoveredElsewhere(recovery, { claims: [], backups: wills }, SIZE)).toEqual([]);
-    expect(recoveredElsewhere(recovery, { claims: [], backups: madeAt(9) }, SIZE)).toEqual([]);
-    expect(recoveredElsewhere(recovery, { claims: [opened(1, 'right')], backups: madeAt(1) }, SIZE)).toEqual([]);
+    const device = (...claims: DeviceOverview['claims']) => ({ claims }) as unknown as DeviceOverview;
+    expect(finishedElsewhere(recovery, device(), SIZE)).toEqual(recovery);
+    expect(finishedElsewhere(recovery, device(opened(1, 'right')), SIZE)).toEqual([]);
   });
 
   it.each(['released', 'expired', 'waiting'])(

@@ -5,7 +5,7 @@ import {
   type FederationSize,
   type AwaitedGuardians,
 } from '@wardkeep/protocol/internal';
-import type { BackupOverview, DeviceOverview } from '../device/views.js';
+import type { DeviceOverview } from '../device/views.js';
 import type { CheckUpResult } from '../owner/health/result.js';
 
 /** A claim that may still open some of the owner's backups. */
@@ -38,7 +38,8 @@ const isOver = (status: string): boolean => isClosedStatus(status) || status ===
 
 type Reported = CheckUpResult['claims'][number];
 
-const isReleased = ({ reports }: Reported, { recoverThreshold }: Size): boolean =>
+/** Recovery takes t guardians, and one of any t is honest. */
+export const isReleased = ({ reports }: Reported, { recoverThreshold }: Size): boolean =>
   [...reports.values()].filter(({ status }) => status === 'released').length >= recoverThreshold;
 
 /** The reports about everything that a veto through this backup would still protect. */
@@ -94,32 +95,12 @@ export function liveClaims(
     .sort((a, b) => Number(a.isOwn) - Number(b.isOwn) || b.openedAt - a.openedAt);
 }
 
-/**
- * The backups that another device's recovery has opened. Without a take-over, nothing else tells the owner. A backup
- * renewed since is omitted: she has reacted, or the recovery was hers. A recovery never opens a will.
- */
-export function recoveredElsewhere(
-  claims: CheckUpResult['claims'],
-  device: Pick<DeviceOverview, 'claims'> & {
-    readonly backups: readonly Pick<BackupOverview, 'backupId' | 'committedAt' | 'isWill'>[];
-  },
-  size: Size,
-): readonly string[] {
-  const isRenewed = ({ backupId, reports }: Reported): boolean => {
-    const readyAt = Math.max(...[...reports.values()].map(({ releasableAt, openedAt }) => releasableAt ?? openedAt));
-    return device.backups.some((backup) => backup.backupId === backupId && backup.committedAt > readyAt);
-  };
-  return claims
-    .filter((each) => each.kind === 'recovery' && isReleased(each, size) && !isRenewed(each))
-    .filter((each) => device.claims.every(({ claimId }) => claimId !== each.claimId))
-    .filter((each) => !device.backups.some(({ backupId, isWill }) => isWill && backupId === each.backupId))
-    .map(({ backupId }) => backupId);
-}
-
 /** The recoveries from elsewhere that have opened everything within their reach. A veto still stops their take-over. */
 export function finishedElsewhere(claims: CheckUpResult['claims'], device: DeviceOverview, size: Size): Reported[] {
   const live = liveClaims(claims, device.claims, size).map(({ claimId }) => claimId);
-  return claims.filter((each) => !live.includes(each.claimId) && recoveredElsewhere([each], device, size).length > 0);
+  return claims
+    .filter((each) => each.kind === 'recovery' && isReleased(each, size) && !live.includes(each.claimId))
+    .filter((each) => device.claims.every(({ claimId }) => claimId !== each.claimId));
 }
 
 const isRecovered = ({ guesses }: DeviceOverview['claims'][number]): boolean =>

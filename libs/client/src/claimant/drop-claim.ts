@@ -1,6 +1,7 @@
 /** Removes a claim from the device. */
 import { changeState, InputError, type ClientContext } from '../core/index.js';
-import { uninstalledKeys } from './claim/erased-secrets.js';
+import { withOwnClaims } from '../owner/answers.js';
+import { isRecovery, uninstalledKeys } from './claim/erased-secrets.js';
 
 /**
  * Deletes an opened or joined claim and its keys from this device. Guardians are not notified and let the claim expire;
@@ -25,6 +26,10 @@ export async function dropClaim(context: Pick<ClientContext, 'store'>, claimId: 
       .filter(({ newOwnerKey }) => state.owners.every(({ key }) => key !== newOwnerKey))
       // Undated, because new backups use the newest key.
       .map(({ federationId, newOwnerKey: key, seed }) => ({ federationId, key, seed, createdAt: null }));
-    return { ...state, owners: [...state.owners, ...kept], claims, joins };
+    // Guardians go on listing a recovery, which must not look like another device's.
+    const own = state.claims
+      .filter((claim) => claim.claimId === claimId && isRecovery(claim))
+      .map((claim) => claim.claimId);
+    return { ...withOwnClaims(state, own), owners: [...state.owners, ...kept], claims, joins };
   });
 }

@@ -79,6 +79,8 @@ export const CLIENT_ERROR_CODES = [
   'BACKUP_DELETED',
   /** A thief may have set the conditions of a recovered backup or will. Choose your own conditions, or your own version. */
   'CONDITIONS_UNCONFIRMED',
+  /** A claim is open under the owner's name. Ask her, veto it or confirm that it is hers, and repeat the call. */
+  'CLAIM_OPEN',
   // Invalid arguments.
   /** An argument is invalid. */
   'INPUT_INVALID',

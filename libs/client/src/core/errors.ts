@@ -3,6 +3,7 @@
 import '@wardkeep/protocol/internal/polyfills';
 import type {
   AwaitedGuardians,
+  BackupId,
   ClosedStatus,
   FederationId,
   MembershipRecord,
@@ -155,6 +156,32 @@ export class ClaimClosedError extends ClientError<'CLAIM_CLOSED'> {
   }
 }
 
+/** A claim about which the holder of the device must be asked. */
+export interface OpenClaim {
+  readonly federationId: FederationId;
+  readonly claimId: StatementId;
+  /** `inheritance` is a claim of her death. */
+  readonly kind: 'recovery' | 'inheritance';
+  readonly words: readonly string[];
+  /** Veto each, because they may belong to unrelated keys. */
+  readonly backupIds: readonly BackupId[];
+  /** The owner's name; null if the device does not remember it. */
+  readonly name: string | null;
+  /** The label of one of those backups. */
+  readonly label: string;
+}
+
+/**
+ * The call would save or check in during a claim, and has sent nothing. For a claim of her death ask “Are you NAME?”, and `veto`
+ * only on yes: an heir may be holding the device. For a recovery, `veto` or `confirmOwnClaim`. Then repeat the call.
+ */
+export class ClaimOpenError extends ClientError<'CLAIM_OPEN'> {
+  constructor(readonly claims: readonly OpenClaim[]) {
+    const listed = claims.map(({ kind, words }) => `${kind} claim “${words.join(' ')}”`).join(', ');
+    super('CLAIM_OPEN', `the owner must first answer the open ${listed}`);
+  }
+}
+
 /** An argument or the device state is missing, unreadable or invalid. Correct it and call again. */
 export class InputError extends ClientError<InputErrorCode> {}
 
@@ -169,6 +196,7 @@ type InputErrorCode = Exclude<
   | 'PATH_LOCKED'
   | 'NOT_APPROVED'
   | 'CLAIM_CLOSED'
+  | 'CLAIM_OPEN'
   | 'BACKUP_AMBIGUOUS'
   | 'BACKUP_INCOMPLETE'
 >;

@@ -6,6 +6,8 @@ export { clientContext, systemClock, withProgress, type ClientContext } from './
 export { findClockSkew } from './device-clock.js';
 export {
   ClaimClosedError,
+  ClaimOpenError,
+  type OpenClaim,
   type Dispute,
   FederationSplitError,
   InputError,

@@ -23,6 +23,8 @@ import {
   type DeviceState,
   type StoredEnrolment,
 } from '../core/index.js';
+import { exposuresOf, type Exposure } from '../owner/answers.js';
+import { pendingVetoesOf, type PendingVeto } from '../owner/veto.js';
 import { mailOf, type OwnMail } from '../owner/confirm-mail.js';
 import { membershipView, type FederationView } from './federation-view.js';
 import { isFinished } from '../claimant/claim/erased-secrets.js';
@@ -45,6 +47,9 @@ export interface DeviceOverview {
   readonly claims: readonly ClaimOverview[];
   /** Other people's claims that were joined from this device. */
   readonly joins: readonly JoinOverview[];
+  /** Items that someone else has opened. She must move her funds, or say that it was she: see `answerRelease`. */
+  readonly exposures: readonly Exposure[];
+  readonly pendingVetoes: readonly PendingVeto[];
 }
 
 export interface BackupOverview extends Readonly<Pick<StoredBackup, 'identity' | 'newIdentity'>> {
@@ -76,7 +81,7 @@ export interface BackupOverview extends Readonly<Pick<StoredBackup, 'identity' |
   readonly isUnopenedWill?: true;
   /** The owner's last sign of life from this device (any statement, or the take-over), in milliseconds since 1970. */
   readonly signedAt: number;
-  /** Time at which this device learned that the backup was released to heirs; null if it was not. */
+  /** Time at which this device learned that the backup was released to heirs; null if it was not, or she has answered that. */
   readonly heirsSince: number | null;
   /** True if another backup holds the same device's vault share from a later round. */
   readonly hasLaterRound: boolean;
@@ -156,11 +161,17 @@ export async function deviceOverview(context: ClientContext): Promise<DeviceOver
     const config = membershipOf(enrolment)?.current;
     return config !== undefined && !isSealedFor(enrolment, config);
   };
+  const exposures = exposuresOf(state);
   return {
     federations,
+    exposures,
+    pendingVetoes: pendingVetoesOf(state),
     backups: await Promise.all(
       state.backups.map(async (backup) => ({
         ...backupOverview(backup, membershipOf(backup)),
+        heirsSince:
+          exposures.find(({ backupId, kind }) => backupId === backup.backupId && kind === 'inheritance')?.learnedAt ??
+          null,
         signedAt: lastSignedAt(backup, state),
         hasLaterRound: hasLaterRound(backup, state.backups),
         mail: await mailOf(state, backup),
@@ -213,7 +224,7 @@ function guardianCountAtEnrolment({ receipts: [first] }: StoredBackup, membershi
 function backupOverview(
   backup: StoredBackup,
   membership: Membership | undefined,
-): Omit<BackupOverview, 'mail' | 'hasLaterRound' | 'signedAt'> {
+): Omit<BackupOverview, 'mail' | 'hasLaterRound' | 'signedAt' | 'heirsSince'> {
   const { federationId, backupId, backupVersion, label, committedAt, receipts } = backup;
   const holders = receipts.map(({ index }) => index);
   const guardians = membership === undefined ? 0 : guardianCountAtEnrolment(backup, membership);
@@ -241,7 +252,6 @@ function backupOverview(
     heirs: inheritance === undefined ? null : { unlock: inheritance.unlock, silenceSeconds },
     isWill: recovery === undefined,
     ...(isUnopenedWill(backup) && { isUnopenedWill: true }),
-    heirsSince: backup.heirsSince ?? null,
   };
 }
 

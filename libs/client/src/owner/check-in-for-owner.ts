@@ -1,7 +1,7 @@
 /** One check-in for all of a person's items. */
 import type { BackupId, FederationId } from '@wardkeep/protocol/internal';
 import { InputError, readState, RefusedError, type ClientContext } from '../core/index.js';
-import { checkIn, type CheckInResult } from './check-in.js';
+import { requireNoDeathClaim, sendCheckIn, type CheckInResult } from './check-in.js';
 import { haveSameOwner } from './life-events/same-person.js';
 
 /** Result of {@link checkInForOwner}. The time and the outcomes are those of the first item. */
@@ -32,11 +32,13 @@ export async function checkInForOwner(
     .filter(({ backupId }) => backupIds.includes(backupId))
     .flatMap((one) => backups.filter((each) => each.federationId === one.federationId && haveSameOwner(one, each, now)))
     .filter(({ endsAt }) => endsAt === undefined);
+  const ids = [...new Set([...backupIds, ...others.map((each) => each.backupId)])];
+  await requireNoDeathClaim(context, ids, federationId);
   const done = new Map<BackupId, CheckInResult>();
   const errors: unknown[] = [];
-  for (const backupId of new Set([...backupIds, ...others.map((each) => each.backupId)])) {
+  for (const backupId of ids) {
     try {
-      done.set(backupId, await checkIn(context, backupId, federationId));
+      done.set(backupId, await sendCheckIn(context, backupId, federationId));
     } catch (error) {
       context.signal?.throwIfAborted();
       errors.push(error);

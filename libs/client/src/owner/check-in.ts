@@ -1,8 +1,10 @@
 /** Records an owner's sign of life. */
 import { cryptoReady, encodeBase64url } from '@wardkeep/crypto/internal';
 import { signStatement, type BackupId, type FederationId } from '@wardkeep/protocol/internal';
+import { acrossEpochs } from '../core/across-epochs.js';
 import { askTime } from '../core/ask-time.js';
 import type { ClientContext, GuardianOutcome } from '../core/index.js';
+import { requireClaimsAnswered } from './open-claims.js';
 import { submitOwnerStatement, openOwnBackup, ownerStatementFields } from './owner-statement.js';
 
 const NONCE_BYTES = 32;
@@ -15,8 +17,8 @@ export interface CheckInResult {
 }
 
 /**
- * Tells the guardians that the owner is alive. Succeeds once q guardians accept. It does not stop a claim; use `veto`
- * for that.
+ * Tells the guardians that the owner is alive. Succeeds once q guardians accept. It never stops a claim, since an heir
+ * may be holding the device. While a claim of her death is open it sends nothing, and throws ClaimOpenError.
  *
  * @example
  * ```ts
@@ -24,7 +26,7 @@ export interface CheckInResult {
  * if (deaths.some((report) => report.backupId === backupId && !report.isAnswered)) await checkIn(context, backupId);
  * ```
  * @param federationId - optional if the device has joined only one
- * @throws InputError NOT_JOINED, NOT_ENROLLED
+ * @throws InputError NOT_JOINED, NOT_ENROLLED; ClaimOpenError
  * @throws RefusedError such as OWNER_KEY_REPLACED; TooFewGuardiansError if fewer than q accept
  */
 export async function checkIn(
@@ -32,7 +34,30 @@ export async function checkIn(
   backupId: BackupId,
   federationId?: FederationId,
 ): Promise<CheckInResult> {
+  await requireNoDeathClaim(context, [backupId], federationId);
+  return sendCheckIn(context, backupId, federationId);
+}
+
+/** @throws as {@link checkIn} */
+export async function requireNoDeathClaim(
+  context: ClientContext,
+  backupIds: readonly BackupId[],
+  federationId?: FederationId,
+): Promise<void> {
   await cryptoReady();
+  const owned = await Promise.all(backupIds.map((backupId) => openOwnBackup(context, backupId, federationId)));
+  const [first] = owned;
+  if (first === undefined) return;
+  const intent = { act: 'sign-of-life', items: owned.map(({ stored }) => stored) } as const;
+  await acrossEpochs(context, first.federation, (current) => requireClaimsAnswered(context, current, intent));
+}
+
+/** The step of {@link checkIn} that follows the question about claims. */
+export async function sendCheckIn(
+  context: ClientContext,
+  backupId: BackupId,
+  federationId?: FederationId,
+): Promise<CheckInResult> {
   const own = await openOwnBackup(context, backupId, federationId);
   const nonce = encodeBase64url(context.rng.bytes(NONCE_BYTES));
   const fields = {

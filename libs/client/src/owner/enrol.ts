@@ -2,7 +2,13 @@
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import { backupIdOf, type FederationId } from '@wardkeep/protocol/internal';
 import { clockCorrection, TOLERANCE_MS } from '../core/clock-correction.js';
-import { openFederation, TooFewGuardiansError, type ClientContext, type JoinedFederation } from '../core/index.js';
+import {
+  openFederation,
+  readState,
+  TooFewGuardiansError,
+  type ClientContext,
+  type JoinedFederation,
+} from '../core/index.js';
 import {
   stageAndCommit,
   clampReceipts,
@@ -10,6 +16,8 @@ import {
   type ReceiptOptions,
   type EnrolmentResult,
 } from './enrolment/stage-and-commit.js';
+import { itemsUnderNameOf } from './enrolment/claimed-name.js';
+import { requireClaimsAnswered } from './open-claims.js';
 import { isKeyReported } from './enrolment/refused-key.js';
 import { requireSoundBackup } from './enrolment/require-sound.js';
 import { LATEST_NUMBER_FIELDS } from './enrolment/stage.js';
@@ -21,7 +29,7 @@ import {
   type VersionToEnrol,
 } from './enrolment/seal-version.js';
 import { nameVaultShares } from './inspect-vault-shares.js';
-import { resumeEnrolment } from './resume-enrolment.js';
+import { continueEnrolment } from './resume-enrolment.js';
 import { refreshFederation, refreshIfStale } from '../core/refresh-federation.js';
 import { hasChangedKeys, isEpochMismatch } from '../core/across-epochs.js';
 import { preconnect } from '../core/transport.js';
@@ -36,6 +44,9 @@ export interface EnrolRequest extends VersionToEnrol, ReceiptOptions {
    */
   readonly mayMakeNewKey?: boolean | undefined;
 }
+
+/** `isRecovered` marks a recovery's own renewal. It saves nothing new, so no claim holds it up. */
+type VersionRequest = EnrolRequest & { readonly isRecovered?: boolean };
 
 /** Bounds resealing after guardians report a higher version number or a new epoch. */
 const MAX_ATTEMPTS = 3;
@@ -53,6 +64,7 @@ const MAX_ATTEMPTS = 3;
  * });
  * ```
  * @returns the guardians that hold parts; the backup is under-replicated until all of them do
+ * @throws ClaimOpenError if a claim is open on the device's backups under this name; nothing is stored
  * @throws TooFewGuardiansError with every guardian's outcome; the pending enrolment stays stored
  * @throws RefusedError OWNER_KEY_OVERRIDDEN if the device's key is reported stolen; nothing stays stored. See `mayMakeNewKey`
  * @throws InputError NOT_JOINED, INPUT_INVALID, VAULT_SHARE_DAMAGED, VAULT_PASSWORD_WRONG, VAULT_SHARES_TOGETHER
@@ -68,7 +80,7 @@ export async function enrol(context: ClientContext, request: EnrolRequest): Prom
 /** Enrols one version of a backup with the federation that the request names. */
 export async function enrolVersion(
   context: ClientContext,
-  request: EnrolRequest,
+  request: VersionRequest,
   numbers: VersionNumbers,
 ): Promise<EnrolmentResult> {
   return sealAndEnrol(context, await openFederation(context, request.federationId), request, numbers);
@@ -83,7 +95,7 @@ export async function enrolVersion(
 export async function sealAndEnrol(
   context: ClientContext,
   federation: JoinedFederation,
-  request: EnrolRequest,
+  request: VersionRequest,
   numbers: VersionNumbers,
   joining?: Promise<JoinedFederation>,
 ): Promise<EnrolmentResult> {
@@ -114,11 +126,12 @@ export async function sealAndEnrol(
       next = { ...next, federation: current };
       continue;
     }
+    const beforeCommit = request.isRecovered === true ? undefined : await askAboutClaims(context, current, sealed);
     const stored = await storeVersion(context, sealed);
     const numbers = { ...next.numbers, origin: sealed.origin };
     const options = clampReceipts(current, request);
     try {
-      return await stageAndCommit(context, current, stored, options);
+      return await stageAndCommit(context, current, stored, { ...options, beforeCommit });
     } catch (error) {
       if (isKeyReported(error) && mayMakeNewKey)
         return sealAndEnrol(context, current, request, { ...FIRST_NUMBERS, hasNewKey: true });
@@ -127,11 +140,37 @@ export async function sealAndEnrol(
       const isMoved = latest.config.id !== current.config.id;
       // A restored guardian signs with a new key, but still opens its parcel, so the version needs no resealing.
       if (!isMoved && hasChangedKeys(latest.membership, current.membership))
-        return resumeEnrolment(context, stored.backupId, { ...options, undoesDeletion: true });
+        return continueEnrolment(
+          context,
+          stored.backupId,
+          { ...options, undoesDeletion: true },
+          beforeCommit === undefined,
+        );
       const higher = isMoved ? nextNumbers(numbers) : higherNumbers(error, numbers);
       if (higher === null) throw error;
       next = { federation: latest, numbers: higher };
     }
+  }
+}
+
+/**
+ * Asks before anything is stored. With too few guardians the version is stored all the same, so that it can be resumed.
+ *
+ * @returns the check that must then pass before the commit
+ */
+async function askAboutClaims(
+  context: ClientContext,
+  federation: JoinedFederation,
+  { entry, lookupId }: Awaited<ReturnType<typeof sealVersion>>,
+): Promise<(() => Promise<void>) | undefined> {
+  const items = itemsUnderNameOf(await readState(context), entry, lookupId, context.clock.now());
+  const check = () => requireClaimsAnswered(context, federation, { act: 'saving', items });
+  try {
+    await check();
+    return undefined;
+  } catch (error) {
+    if (error instanceof TooFewGuardiansError) return check;
+    throw error;
   }
 }
 

@@ -1,4 +1,4 @@
-/** Submits an owner's veto, check-in or deletion. */
+/** Submits an owner's check-in or deletion. */
 import {
   parseEnvelope,
   type BackupId,
@@ -13,6 +13,7 @@ import {
   readState,
   TooFewGuardiansError,
   type ClientContext,
+  type DeviceState,
   type GuardianOutcome,
   type JoinedFederation,
   type StoredBackup,
@@ -29,9 +30,9 @@ interface OwnBackup {
   readonly stored: StoredBackup;
 }
 
-type OwnerStatement = ParsedStatement<'veto'> | ParsedStatement<'check-in'> | ParsedStatement<'deletion'>;
+type OwnerStatement = ParsedStatement<'check-in'> | ParsedStatement<'deletion'>;
 
-/** Milliseconds for which a repeat resends the stored statement (a veto always); nodes take one check-in a minute. */
+/** Milliseconds for which a repeat resends the stored statement; nodes take one check-in a minute. */
 const RESEND_WINDOW_MS = 60_000;
 /** The limit applies per backup. */
 const MAX_STORED_STATEMENTS = 64;
@@ -80,7 +81,7 @@ export async function submitOwnerStatement(
   statement: OwnerStatement,
 ): Promise<SubmissionResult> {
   const earlier = findResendable(own.stored.recentStatements ?? [], statement);
-  if (earlier === null) await saveStatement(context, own.stored, statement.text);
+  if (earlier === null) await changeState(context, (state) => withStatement(state, own.stored, statement.text));
   const { text, body } = earlier ?? statement;
   try {
     return { at: body.issuedAt, outcomes: await submitToQuorum(context, own.federation, { text }) };
@@ -93,20 +94,22 @@ export async function submitOwnerStatement(
 }
 
 function findResendable(texts: readonly string[], { body }: OwnerStatement): OwnerStatement | null {
-  const subjectOf = (statement: OwnerStatement['body']) =>
-    [statement.type, statement.signer.key, statement.type === 'veto' ? statement.claimId : null].join('/');
   for (const text of texts.toReversed()) {
     const earlier = parseEnvelope(text) as OwnerStatement;
     const age = body.issuedAt - earlier.body.issuedAt;
-    const isFresh = body.type === 'veto' || (age >= 0 && age < RESEND_WINDOW_MS);
-    if (isFresh && subjectOf(earlier.body) === subjectOf(body)) return earlier;
+    const isSame = earlier.body.type === body.type && earlier.body.signer.key === body.signer.key;
+    if (isSame && age >= 0 && age < RESEND_WINDOW_MS) return earlier;
   }
   return null;
 }
 
-async function saveStatement(context: ClientContext, stored: StoredBackup, text: string): Promise<void> {
-  const recentStatements = [...(stored.recentStatements ?? []), text].slice(-MAX_STORED_STATEMENTS);
-  await changeBackup(context, stored, { recentStatements });
+/** Adds a statement to the recent ones of a backup, unless it is among them. */
+export function withStatement(state: DeviceState, stored: StoredBackup, text: string): DeviceState {
+  const backups = state.backups.map((backup) => {
+    const recentStatements = [...new Set([...(backup.recentStatements ?? []), text])].slice(-MAX_STORED_STATEMENTS);
+    return isSameBackup(backup, stored) ? { ...backup, recentStatements } : backup;
+  });
+  return { ...state, backups };
 }
 
 async function forgetStatement(context: ClientContext, text: string): Promise<void> {

@@ -27,7 +27,8 @@ import { acrossEpochs } from '../core/across-epochs.js';
 import { RefusedError, type ClientContext } from '../core/index.js';
 import { submitStatements } from '../core/submit.js';
 import { refreshFederation } from '../core/refresh-federation.js';
-import { checkIn } from './check-in.js';
+import { sendCheckIn } from './check-in.js';
+import { requireClaimsAnswered, type Intent } from './open-claims.js';
 import { requireStillOwn } from './health/standing.js';
 import { fetchBackupReport, withNewest } from './enrolment/latest-version.js';
 import { openOwnBackup } from './owner-statement.js';
@@ -63,6 +64,7 @@ export interface RehearsalResult {
  * const { outcome } = await rehearse(context, { backupId, memorable: 'the lake where we met' });
  * if (outcome === 'wrong') console.log('Renew the backup while you still have the secret.');
  * ```
+ * @throws ClaimOpenError as `checkIn`, because a rehearsal is a sign of life
  * @throws InputError NOT_JOINED, NOT_ENROLLED, BACKUP_DELETED; ProtocolError as `normalizeMemorable`
  * @throws RefusedError such as OWNER_KEY_REPLACED, REHEARSALS_TOO_MANY or REHEARSAL_CONFLICT; TooFewGuardiansError
  */
@@ -75,7 +77,7 @@ type OutputListener = (claimKey: SigningKey) => void;
 /** As {@link rehearse}. After a right guess, `onRight` gets the claim key, which it must not store. */
 export async function rehearseWith(
   context: ClientContext,
-  request: RehearsalRequest & { readonly mayBeDeleted?: true },
+  request: RehearsalRequest & { readonly mayBeDeleted?: true; readonly isForSaving?: boolean },
   onRight?: OutputListener,
 ): Promise<RehearsalResult> {
   await cryptoReady();
@@ -93,8 +95,11 @@ export async function rehearseWith(
   try {
     // Learning of a restored guardian's new key only from its ticket would cost a guess.
     const current = await refreshFederation(context, own.federation.federationId);
+    // A renewal's question comes now, so that repeating the call does not cost a second rehearsal.
+    const isPreliminary = request.isForSaving === true;
+    const intent: Intent = { act: isPreliminary ? 'saving' : 'sign-of-life', items: [own.stored], isPreliminary };
     return await acrossEpochs(context, current, (federation) =>
-      guess(context, { federation, key: own.key, manifest }, { header, stretched }, onRight),
+      guess(context, { federation, key: own.key, manifest }, { header, stretched, intent }, onRight),
     );
   } finally {
     wipeStretched(stretched);
@@ -104,12 +109,13 @@ export async function rehearseWith(
 async function guess(
   context: ClientContext,
   target: RehearsalTarget,
-  { header, stretched }: { readonly header: PathHeader; readonly stretched: StretchedMemorable },
+  { header, stretched, intent }: Readonly<{ header: PathHeader; stretched: StretchedMemorable; intent: Intent }>,
   onRight?: OutputListener,
 ): Promise<RehearsalResult> {
   const { config } = target.federation;
   const next = await queryRehearsal(context, target);
   if (typeof next === 'string') return { outcome: next, guessesLeft: 0 };
+  await requireClaimsAnswered(context, target.federation, intent);
   await giveSignOfLife(context, target);
   // The blind is never stored: with α, it would let a thief of the device test guesses offline.
   const blinded = blind(stretched.input.reveal(), context.rng);
@@ -139,7 +145,7 @@ async function guess(
 /** Guardians do not store a rehearsal's request, so it takes a check-in to keep promise 5. */
 async function giveSignOfLife(context: ClientContext, { manifest, federation }: RehearsalTarget): Promise<void> {
   try {
-    await checkIn(context, manifest.body.header.backupId, federation.federationId);
+    await sendCheckIn(context, manifest.body.header.backupId, federation.federationId);
   } catch (error) {
     // Guardians already have a recent one, as from her other device.
     if (!(error instanceof RefusedError && error.code === 'STATEMENTS_TOO_FAST')) throw error;

@@ -2,8 +2,9 @@
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import type { BackupId } from '@wardkeep/protocol/internal';
 import { acrossEpochs } from '../core/across-epochs.js';
-import { type ClientContext, readState } from '../core/index.js';
+import { ClaimOpenError, type ClientContext, readState } from '../core/index.js';
 import { refreshFederation } from '../core/refresh-federation.js';
+import { itemsUnderNameOf } from './enrolment/claimed-name.js';
 import { findCommitted } from './enrolment/find-committed.js';
 import { requireResumable } from './enrolment/require-resumable.js';
 import {
@@ -13,8 +14,14 @@ import {
   isSealedFor,
   stageAndCommit,
 } from './enrolment/stage-and-commit.js';
-import { getPending, requireNewestPolicy, withoutForgottenReceipts } from './enrolment/stored-enrolment.js';
+import {
+  getPending,
+  requireNewestPolicy,
+  stopWaiting,
+  withoutForgottenReceipts,
+} from './enrolment/stored-enrolment.js';
 import { requireStillWanted } from './enrolment/require-still-wanted.js';
+import { requireClaimsAnswered } from './open-claims.js';
 
 /** Options of {@link resumeEnrolment}. */
 export interface ResumeOptions extends ReceiptOptions {
@@ -38,12 +45,26 @@ export interface ResumeOptions extends ReceiptOptions {
  * @throws InputError BACKUP_DELETED if another device has deleted the backup, or a deletion covers this version too
  * @throws RefusedError OWNER_KEY_REPLACED if another device has taken the backup over, which ends the enrolment
  * @throws RefusedError OWNER_KEY_OVERRIDDEN if the key is reported stolen, which ends it unless the call `isUnattended`
- * @throws TooFewGuardiansError as `enrol`
+ * @throws TooFewGuardiansError, ClaimOpenError as `enrol`
  */
-export async function resumeEnrolment(
+export function resumeEnrolment(
   context: ClientContext,
   backupId?: BackupId,
   options: ResumeOptions = {},
+): Promise<EnrolmentResult> {
+  return continueEnrolment(context, backupId, options, false);
+}
+
+/**
+ * As {@link resumeEnrolment}.
+ *
+ * @param areClaimsAnswered - the same operation has just asked about claims, or is a recovery
+ */
+export async function continueEnrolment(
+  context: ClientContext,
+  backupId: BackupId | undefined,
+  options: ResumeOptions,
+  areClaimsAnswered: boolean,
 ): Promise<EnrolmentResult> {
   await cryptoReady();
   const stored = await getPending(context, backupId);
@@ -55,6 +76,15 @@ export async function resumeEnrolment(
   );
   await requireResumable(context, federation, stored, options.undoesDeletion === true);
   if (options.isUnattended === true) await requireStillWanted(context, federation, stored);
+  // After a reshare it can only find out whether guardians already have the commit.
+  if (!areClaimsAnswered && isSealedFor(stored, federation.config)) {
+    const items = itemsUnderNameOf(await readState(context), stored, null, context.clock.now());
+    await requireClaimsAnswered(context, federation, { act: 'saving', items }).catch(async (error: unknown) => {
+      // The claim may be true, and the version must not commit by itself once that is over.
+      if (error instanceof ClaimOpenError) await stopWaiting(context, stored);
+      return failWaiting(context, stored, error);
+    });
+  }
   return acrossEpochs(context, federation, async (current) =>
     isSealedFor(stored, current.config)
       ? stageAndCommit(context, current, withoutForgottenReceipts(stored, current.membership), options)

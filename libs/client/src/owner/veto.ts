@@ -1,9 +1,31 @@
 /** Lets an owner stop a claim. */
 import { cryptoReady } from '@wardkeep/crypto/internal';
-import { backupIdField, signStatement, statementIdField, type FederationId } from '@wardkeep/protocol/internal';
+import {
+  backupIdField,
+  parseEnvelope,
+  parseEnvelopeOf,
+  signStatement,
+  statementIdField,
+  type FederationId,
+  type ParsedStatement,
+} from '@wardkeep/protocol/internal';
 import { federationTime } from '../core/clock-correction.js';
-import { InputError, type ClientContext, type GuardianOutcome } from '../core/index.js';
-import { submitOwnerStatement, openOwnBackup, ownerStatementFields } from './owner-statement.js';
+import {
+  changeState,
+  ClientError,
+  getFederationState,
+  InputError,
+  openFederation,
+  readState,
+  RefusedError,
+  type ClientContext,
+  type DeviceState,
+  type GuardianOutcome,
+} from '../core/index.js';
+import { sendUnconfirmed } from '../core/send-unconfirmed.js';
+import { submitToQuorum } from '../core/submit.js';
+import { getOwnerKey } from './owner-key.js';
+import { withStatement } from './owner-statement.js';
 
 /** Input to {@link veto}, as `checkUp` reports it. */
 export interface VetoInput {
@@ -23,6 +45,9 @@ export interface VetoOutcome extends GuardianOutcome {
  * Stops a claim on all of this owner's backups, also after it has opened one. Succeeds once q guardians accept; the rest
  * are then too few to issue tickets. Send one for each listed backup, because a device can hold unrelated keys.
  *
+ * The veto is always sent, even to nodes that this device does not believe. Unless guardians confirm or refuse it, it stays
+ * pending, and every check-up sends it again.
+ *
  * @example
  * ```ts
  * const { claims } = await checkUp(context);
@@ -33,7 +58,7 @@ export interface VetoOutcome extends GuardianOutcome {
  * ```
  * @returns each guardian's outcome; those that were offline get the veto by replication. With `isVoid`, the claim is not stopped
  * @throws InputError NOT_ENROLLED if this device is not the owner; INPUT_INVALID
- * @throws RefusedError such as OWNER_KEY_REPLACED; TooFewGuardiansError if fewer than q accept
+ * @throws RefusedError such as OWNER_KEY_REPLACED; TooFewGuardiansError or FederationSplitError if the veto is pending
  */
 export async function veto(context: ClientContext, input: VetoInput): Promise<readonly VetoOutcome[]> {
   await cryptoReady();
@@ -41,9 +66,110 @@ export async function veto(context: ClientContext, input: VetoInput): Promise<re
   const backupId = backupIdField.safeParse(input.backupId);
   if (!claimId.success || !backupId.success)
     throw new InputError('INPUT_INVALID', 'claimId or backupId is malformed: use the ids from a check-up');
-  const own = await openOwnBackup(context, backupId.data, input.federationId);
-  // Guardians accept a veto of any date, so it never waits for their time.
-  const fields = ownerStatementFields(own, federationTime(context, own.federation));
-  const statement = { ...fields, type: 'veto' as const, claimId: claimId.data, backupId: backupId.data };
-  return (await submitOwnerStatement(context, own, signStatement<'veto'>(statement, own.key))).outcomes;
+  const state = await readState(context);
+  const stored = state.backups.find(
+    (each) => each.backupId === backupId.data && each.federationId === (input.federationId ?? each.federationId),
+  );
+  if (stored === undefined) throw new InputError('NOT_ENROLLED', 'this device owns no such backup');
+  const { federationId, ownerKey } = stored;
+  const subject = { claimId: claimId.data, backupId: backupId.data };
+  const earlier = storedVetoesOf(state, federationId).findLast(
+    ({ body }) => body.claimId === subject.claimId && body.backupId === subject.backupId,
+  );
+  // Guardians accept a veto of any date and epoch, so it waits neither for their time nor for their config.
+  const fields = {
+    ...{ type: 'veto' as const, version: 1 as const, federationId, signer: { role: 'owner' as const, key: ownerKey } },
+    ...{ epoch: getFederationState(state, federationId).highestEpoch, issuedAt: federationTime(context, stored) },
+  };
+  const { text } = earlier ?? signStatement<'veto'>({ ...fields, ...subject }, getOwnerKey(state, stored).key);
+  await changeState(context, (now) => ({
+    ...withStatement(now, stored, text),
+    pendingVetoes: [...new Set([...(now.pendingVetoes ?? []), text])],
+  }));
+  return deliver(context, federationId, text);
+}
+
+/**
+ * Stops a claim that a check-up cannot show, as when guardians were restored from files older than their last reshare. It vetoes
+ * for every backup of the device, and guardians refuse those that the claim does not cover.
+ *
+ * @example
+ * ```ts
+ * await vetoFromWarning(context, await askOwner('Paste the link from the warning'));
+ * ```
+ * @param warning - the link in a warning mail, or the claim's id
+ * @returns each guardian's outcome for each backup that the claim covers
+ * @throws as {@link veto}; RefusedError only if guardians refuse it for every backup
+ */
+export async function vetoFromWarning(context: ClientContext, warning: string): Promise<readonly VetoOutcome[]> {
+  const claimId = findWarnedClaim(warning);
+  if (claimId === null)
+    throw new InputError('INPUT_INVALID', 'give the whole link from the warning, or the whole id of the claim');
+  const { backups } = await readState(context);
+  if (backups.length === 0) throw new InputError('NOT_ENROLLED', 'this device owns no backup');
+  const results = await Promise.allSettled(
+    backups.map(({ federationId, backupId }) => veto(context, { claimId, backupId, federationId })),
+  );
+  const errors = results.flatMap((each): unknown[] => (each.status === 'rejected' ? [each.reason] : []));
+  for (const error of errors) if (!(error instanceof RefusedError)) throw error;
+  if (errors.length === results.length) throw errors[0];
+  return results.flatMap((each) => (each.status === 'fulfilled' ? each.value : []));
+}
+
+/** The id in a warning's link, or a bare one; null if the text has none. */
+export const findWarnedClaim = (warning: string): string | null =>
+  statementIdField.safeParse(/[?&]claim=([\w-]+)/.exec(warning)?.[1] ?? warning.trim()).data ?? null;
+
+/** The vetoes that the present keys of this device's backups have signed, oldest first for each backup. */
+export const storedVetoesOf = ({ backups }: DeviceState, federationId: FederationId): ParsedStatement<'veto'>[] =>
+  backups
+    .filter((backup) => backup.federationId === federationId)
+    .flatMap(({ ownerKey, recentStatements = [] }) =>
+      recentStatements.filter((text) => {
+        const { body } = parseEnvelope(text);
+        return body.type === 'veto' && body.signer.key === ownerKey;
+      }),
+    )
+    .map((text) => parseEnvelopeOf(text, 'veto'));
+
+/** A veto that was sent, and that too few guardians have confirmed. The claim may go on. */
+export type PendingVeto = Pick<ParsedStatement<'veto'>['body'], 'federationId' | 'claimId' | 'backupId'>;
+
+export const pendingVetoesOf = ({ pendingVetoes = [] }: DeviceState): PendingVeto[] =>
+  pendingVetoes.map((text) => {
+    const { federationId, claimId, backupId } = parseEnvelopeOf(text, 'veto').body;
+    return { federationId, claimId, backupId };
+  });
+
+/** Sends the pending vetoes once more. Those that fail again stay pending, which is how the failure is reported. */
+export async function resendPendingVetoes(context: ClientContext, federationId?: FederationId): Promise<void> {
+  const { pendingVetoes = [] } = await readState(context);
+  const once = { ...context, patience: { ...context.patience, retries: 0 } };
+  await Promise.all(
+    pendingVetoes
+      .map((text) => parseEnvelopeOf(text, 'veto'))
+      .filter(({ body }) => body.federationId === (federationId ?? body.federationId))
+      .map(({ body, text }) =>
+        deliver(once, body.federationId, text).catch((error: unknown) => {
+          if (!(error instanceof ClientError)) throw error;
+        }),
+      ),
+  );
+}
+
+async function deliver(context: ClientContext, federationId: FederationId, text: string) {
+  const settle = () =>
+    changeState(context, (state) => {
+      const left = state.pendingVetoes?.filter((each) => each !== text) ?? [];
+      return { ...state, pendingVetoes: left.length === 0 ? undefined : left };
+    });
+  try {
+    const outcomes = await submitToQuorum(context, await openFederation(context, federationId), { text });
+    await settle();
+    return outcomes;
+  } catch (error) {
+    if (error instanceof RefusedError) await settle();
+    else if (error instanceof ClientError) await sendUnconfirmed(context, federationId, [text]);
+    throw error;
+  }
 }

@@ -10,6 +10,8 @@ import {
 } from '@wardkeep/protocol/internal';
 import { openFederation, readState, type ClientContext, type DeviceState } from '../core/index.js';
 import { checkUp } from '../check-up/check-up.js';
+import { exposuresOf } from '../owner/answers.js';
+import { pendingVetoesOf } from '../owner/veto.js';
 import { mailOf } from '../owner/confirm-mail.js';
 import { refreshFederation } from '../core/refresh-federation.js';
 import { addSummaries } from './add-summaries.js';
@@ -25,7 +27,7 @@ import { hasPhrase } from './update-wallet.js';
  * the app starts or returns to the foreground: a claim may wait only days, so a check-up is always due. Do not block the
  * app on it, because silent guardians take a while to time out.
  *
- * Offline, it returns what the device knows and an `unchecked` notice. It never vetoes or checks in by itself.
+ * Offline, it returns what the device knows and an `unchecked` notice. It signs no veto or check-in.
  *
  * @example
  * ```ts
@@ -128,9 +130,11 @@ async function storedNotices(
           },
         ];
   });
+  const exposed = new Map(exposuresOf(state).map(({ backupId, federationId }) => [backupId, federationId]));
+  for (const [backupId, federationId] of exposed) notices.push({ type: 'released', federationId, backupId });
+  for (const pending of pendingVetoesOf(state)) notices.push({ type: 'veto-pending', ...pending });
   for (const backup of state.backups.filter(({ endsAt }) => endsAt === undefined)) {
     const { federationId, backupId } = backup;
-    if (backup.heirsSince !== undefined) notices.push({ type: 'released', federationId, backupId });
     if (!gone.includes(backupId) && (await mailOf(state, backup)) === null)
       notices.push({ type: 'no-warning', federationId, backupId, reason: 'no-address' });
   }

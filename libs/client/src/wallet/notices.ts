@@ -9,8 +9,7 @@ import {
 import { claimOverview } from '../device/views.js';
 import type { DeviceState, StoredBackup } from '../core/index.js';
 import { lacksMailSender, type BackupHealth, type CheckUpResult } from '../owner/health/result.js';
-import { liveClaims, recoveredElsewhere } from '../check-up/seen-claims.js';
-import { hasRecoveryPath } from './held-wallet.js';
+import { liveClaims } from '../check-up/seen-claims.js';
 
 /** If a taken-over, deleted or lost backup has a `wallet`, then `wallets[wallet]` needs `protectWallet` with `insteadOf`. */
 type BackupNotice =
@@ -27,13 +26,15 @@ type BackupNotice =
       /** Set if `releasableAt` moves on until a warning reaches the user. Show the least time that is left, and no date. */
       isDateMoving?: true;
     }
-  /** Another device now owns the backup, or has opened it. Unless that was the user, she should move her funds. */
+  /** Another device now owns the backup, or has opened it. Unless that was the user, she should move her funds. `released` stands until `answerRelease`. */
   | { type: 'taken-over' | 'released'; at?: number; wallet?: number }
   /**
    * Guardians believe that this device is stolen, and refuse its changes. If it never was, she must ask them to revoke that, and
    * can pause a claim from its warning mail. Otherwise she imports her new device's state, or backs up with `mayMakeNewKey`.
    */
   | { type: 'overridden'; from: number }
+  /** Her veto was sent, but too few guardians have confirmed it. The claim may go on, so she should call them. */
+  | { type: 'veto-pending'; claimId: string }
   /** Someone has reported her death. `checkIn` refutes it. */
   | { type: 'death-notice'; answerBy: number }
   /** Another device with the same owner key has deleted or renewed the backup. */
@@ -90,6 +91,7 @@ const URGENCY: Readonly<Record<WalletNotice['type'], number>> = {
     overridden: 1,
     'taken-over': 1,
     released: 2,
+    'veto-pending': 2,
     'death-notice': 3,
     deleted: 4,
     replaced: 5,
@@ -112,12 +114,7 @@ export function checkUpNotices(
 ): WalletNotice[] {
   const own = state.claims.map(claimOverview);
   const backups = state.backups.filter((each) => each.federationId === federationId);
-  const device = { claims: own, backups: backups.map((each) => ({ ...each, isWill: !hasRecoveryPath(each) })) };
   const about = (backupId: string) => ({ federationId, backupId: backupIdField.parse(backupId) });
-  const released = new Set([
-    ...recoveredElsewhere(result.claims, device, size),
-    ...(result.otherReleases ?? []).map(({ backupId }) => backupId),
-  ]);
   return [
     ...liveClaims(result.claims, own, size)
       .filter(({ isOwn }) => !isOwn)
@@ -131,7 +128,6 @@ export function checkUpNotices(
           (id) => ({ type: 'claim', ...about(id), claimId, kind, words, approvals, ...when }) as const,
         );
       }),
-    ...[...released].map((id) => ({ type: 'released', ...about(id) }) as const),
     ...result.backups.flatMap(({ backupId, overriddenFrom: from }) =>
       from === undefined ? [] : [{ type: 'overridden', ...about(backupId), from } as const],
     ),

@@ -53,6 +53,7 @@ import { lacksSpare } from '../owner/enrolment/spare.js';
  * ```
  * @throws WrongMemorableError with the rehearsals left; InputError MEMORABLE_MISSING, MEMORABLE_UNCONFIRMED,
  *   PHRASE_UNCONFIRMED; CONDITIONS_UNCONFIRMED after a restore, until `chooseConditions`
+ * @throws ClaimOpenError until she has answered each open claim
  * @throws InputError INVITES_DROPPED; CHANGE_NOT_CONFIRMED if the backup could lose anything else; INPUT_INVALID
  * @throws RefusedError OWNER_KEY_REPLACED; InputError BACKUP_DELETED, BACKUP_NOT_FOUND: see `insteadOf`
  * @throws RefusedError OWNER_KEY_OVERRIDDEN if this device's key is reported stolen; nothing has changed. See `mayMakeNewKey`

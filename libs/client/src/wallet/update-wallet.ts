@@ -63,7 +63,7 @@ export async function updateWallet(
   if (isCurrent && otherSecrets.length === 0) {
     // She may be correcting her name, which must not look like a success.
     if (request.identity !== undefined) await confirmIdentity(context, federation, stored, request);
-    if (typeof memorable === 'string') await confirmMemorable(context, stored, memorable);
+    if (typeof memorable === 'string') await confirmMemorable(context, stored, { memorable });
     return null;
   }
   const hasOwnKind = held.secret.kind === FEDIMINT_WALLET_KIND;
@@ -73,7 +73,8 @@ export async function updateWallet(
   // These fail without costing a rehearsal.
   const identity = await confirmIdentity(context, federation, stored, request);
   const phrase = await confirmPhrase(context, stored, request);
-  const differences = await compareOthers(held, request, await confirmMemorable(context, stored, memorable));
+  const claimKey = await confirmMemorable(context, stored, { memorable, isForSaving: true });
+  const differences = await compareOthers(held, request, claimKey);
   if (differences.some(({ change }) => change !== 'added'))
     throw wouldLose('give its other secrets again, unchanged, as otherSecrets');
   if (isCurrent && differences.length === 0) return null;
@@ -87,10 +88,14 @@ export async function updateWallet(
 }
 
 /** @returns the claim key of the stored version */
-async function confirmMemorable(context: ClientContext, stored: StoredBackup, memorable: string): Promise<SigningKey> {
+async function confirmMemorable(
+  context: ClientContext,
+  stored: StoredBackup,
+  given: { readonly memorable: string; readonly isForSaving?: true },
+): Promise<SigningKey> {
   const { backupId, federationId } = stored;
   const keys: SigningKey[] = [];
-  const result = await rehearseWith(context, { backupId, federationId, memorable }, (key) => keys.push(key));
+  const result = await rehearseWith(context, { backupId, federationId, ...given }, (key) => keys.push(key));
   if (result.outcome === 'wrong') throw new WrongMemorableError(result.guessesLeft);
   const [key] = keys;
   if (key === undefined)

@@ -11,6 +11,7 @@ import { useTask } from '../../device/use-task.js';
 import { Absent } from '../../shell/absent.js';
 import { Problem } from '../../shell/problem.js';
 import { Waiting } from '../../shell/waiting.js';
+import { EnrolmentError } from '../overridden-notice.js';
 import { EarlierVersion } from './earlier-version.js';
 import { settlePendingIdentity } from './enrolled-identity.js';
 import { FinishWhenReachable, useCanGoWithoutSpare } from './unreachable-guardians.js';
@@ -105,7 +106,7 @@ export default function EnrolmentPage(): React.JSX.Element {
       ) : (
         <Stack gap="lg">
           <EarlierVersion enrolment={enrolment} />
-          <ErrorNotice error={errorCode(error) === 'CHANGE_NOT_CONFIRMED' ? null : error} />
+          <EnrolmentError error={errorCode(error) === 'CHANGE_NOT_CONFIRMED' ? null : error} />
           <SectionCard title={t('enrolment.state', { count: enrolment.receipts.length, all: size.guardians })}>
             <ul className="portal-rows">
               {federation.guardians.map(({ index, name }) => {

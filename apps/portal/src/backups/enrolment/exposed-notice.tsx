@@ -11,7 +11,7 @@ interface ExposedNoticeProps {
   readonly replaces: BackupOverview;
 }
 
-/** A renewal ends the warning that someone has opened the backup, but cannot take back the secret that he has seen. */
+/** A renewal cannot take back a secret that someone has seen. */
 export function ExposedNotice({ federation, overview, replaces }: ExposedNoticeProps): React.JSX.Element | null {
   const { t } = useTranslation('later');
   const found = useCheckUp(federation.federationId).checkUp.data;

@@ -32,7 +32,7 @@ export async function nextLink({ tried, here, urls, probe }: Search): Promise<st
 
 /** Whether the search stops here. Any key in use stops it: browsers erase the data of sites that only redirect. */
 export function hasKeysInUse(
-  { backups, enrolments, claims, joins }: Omit<DeviceOverview, 'federations'>,
+  { backups, enrolments, claims, joins }: Pick<DeviceOverview, 'backups' | 'enrolments' | 'claims' | 'joins'>,
   takenOver: readonly string[],
 ): boolean {
   return (

@@ -6,6 +6,7 @@ import { findingsOf, wordingOf } from './findings.js';
 
 const claimId = encodeBase64url(new Uint8Array(32));
 const federation = { federationId: 'f', size: { recoverThreshold: 2 } } as FederationView;
+const EMPTY = { claims: [], backups: [], exposures: [], pendingVetoes: [] };
 const backup = { backupId: 'b', federationId: 'f', endsAt: null, heirsSince: null };
 const health = { backupId: 'b', isRecoverable: true, takenOver: null };
 const claim = (kind: string, status = 'open') => ({ claimId, kind, reports: new Map([[1, { status, approvals: 1 }]]) });
@@ -19,7 +20,7 @@ function alertsOf(found: object, device: object = {}, hasFailed = false): readon
     clockAheadMs: null,
     ...found,
   } as unknown as CheckUpResult;
-  const overview = { claims: [], backups: [backup], ...device } as unknown as DeviceOverview;
+  const overview = { ...EMPTY, backups: [backup], ...device } as unknown as DeviceOverview;
   const error = hasFailed ? new Error('offline') : null;
   return findingsOf({ federation, found: result, error }, overview).map(({ kind }) => kind);
 }
@@ -54,18 +55,23 @@ describe('the findings of a check-up', () => {
   });
 
   it('do not call the release of an item that this device lacks a recovery, since an heir may have it', () => {
-    const otherReleases = [{ claimId, backupId: 'will' }];
-    const found = { backups: [], claims: [], deaths: [], isHeard: true, otherReleases } as unknown as CheckUpResult;
-    const findings = findingsOf({ federation, found, error: null }, { claims: [], backups: [] });
+    const exposures = [{ federationId: 'f', backupId: 'will', kind: null }] as never;
+    const findings = findingsOf({ federation, found: undefined, error: null }, { ...EMPTY, exposures });
     expect(findings.map(wordingOf)).toEqual(['released']);
     expect(wordingOf({ kind: 'opened', items: [{ backup }] as never })).toBe('opened');
   });
 
   it('report a failed check-up as unchecked, never as an absence of claims', () => {
     const failed = { federation, found: undefined, error: new Error('offline') };
-    expect(findingsOf(failed, { claims: [], backups: [] })).toMatchObject([{ kind: 'unchecked' }]);
+    expect(findingsOf(failed, EMPTY)).toMatchObject([{ kind: 'unchecked' }]);
     expect(alertsOf({}, {}, true)).toEqual(['unchecked']);
     expect(alertsOf({ isHeard: false, claims: [claim('recovery')] })).toEqual(['recovery', 'unchecked']);
+  });
+
+  it('report a pending veto, unless the alarm of its claim does', () => {
+    const device = { pendingVetoes: [{ federationId: 'f', claimId }] };
+    expect(alertsOf({ isHeard: false }, device)).toEqual(['vetoPending', 'unchecked']);
+    expect(alertsOf({ claims: [claim('recovery')] }, device)).toEqual(['recovery']);
   });
 
   it('report a death notice until the owner has checked in', () => {

@@ -1,6 +1,6 @@
 /** Turns a check-up into the findings that an owner must act on. */
 import type { DeviceOverview, FederationView } from '@wardkeep/client/browser';
-import { type CheckUpResult, isBlocked, liveClaims, recoveredElsewhere } from '@wardkeep/client/internal';
+import { type CheckUpResult, isBlocked, liveClaims } from '@wardkeep/client/internal';
 import { type Item, itemOf, type Trouble } from '../list/item-state.js';
 import { gravestFirst } from './rank.js';
 
@@ -14,15 +14,19 @@ export interface Checked {
 }
 
 export interface Finding {
-  readonly kind: Trouble | 'recovery' | 'inheritance' | 'overridden' | 'death' | 'unchecked';
+  readonly kind: Trouble | 'recovery' | 'inheritance' | 'overridden' | 'death' | 'unchecked' | 'vetoPending';
   /** This device's items that are in this trouble. */
   readonly items: readonly Item[];
 }
 
-type Device = Pick<DeviceOverview, 'claims' | 'backups'>;
+type Device = Pick<DeviceOverview, 'claims' | 'backups' | 'exposures' | 'pendingVetoes'>;
+
+/** The items that a recovery has opened, or anyone if this device lacks them. She has not answered for these. */
+export const openedIn = ({ federationId }: FederationView, { exposures }: Device) =>
+  exposures.filter((each) => each.federationId === federationId && each.kind !== 'inheritance');
 
 export function itemsOf({ federation, found }: Pick<Checked, 'federation' | 'found'>, device: Device): Item[] {
-  const recovered = recoveredElsewhere(found?.claims ?? [], device, federation.size);
+  const recovered = openedIn(federation, device).map(({ backupId }) => backupId);
   return device.backups
     .filter(({ federationId }) => federationId === federation.federationId)
     .map((backup) => itemOf(backup, found, recovered));
@@ -38,9 +42,13 @@ export function findingsOf(checked: Checked, device: Device): Finding[] {
   const items = itemsOf(checked, device);
   const kinds = new Set<Finding['kind']>(items.flatMap(({ troubles }) => troubles));
   if (error !== null || found?.isHeard === false) kinds.add('unchecked');
+  if (openedIn(federation, device).some(({ kind }) => kind === null)) kinds.add('opened');
+  const live = liveClaims(found?.claims ?? [], device.claims, federation.size);
+  for (const { kind, isOwn } of live) if (!isOwn) kinds.add(kind);
+  // The alarm of a live claim says so itself.
+  const pending = device.pendingVetoes.filter(({ claimId }) => live.every((each) => each.claimId !== claimId));
+  if (pending.some(({ federationId }) => federationId === federation.federationId)) kinds.add('vetoPending');
   if (found !== undefined) {
-    for (const { kind, isOwn } of liveClaims(found.claims, device.claims, federation.size)) if (!isOwn) kinds.add(kind);
-    if (found.otherReleases !== undefined) kinds.add('opened');
     if (isBlocked(found, device)) kinds.add('overridden');
     if (found.deaths.some(({ isAnswered }) => !isAnswered)) kinds.add('death');
   }

@@ -4,7 +4,8 @@ import type { ComponentProps } from 'react';
 import { useTranslation } from 'react-i18next';
 import { GuardianContacts } from '../enrolment/federation-check.js';
 import { Folded } from '../enrolment/folded.js';
-import { type Finding, wordingOf } from './findings.js';
+import { AnswerRelease } from './answer-release.js';
+import { type Finding, openedIn, wordingOf } from './findings.js';
 import { StopOpened } from './stop-opened.js';
 
 const EXPOSED: ReadonlySet<Finding['kind']> = new Set(['opened', 'takenOver', 'handed']);
@@ -15,20 +16,21 @@ const EXPOSED: ReadonlySet<Finding['kind']> = new Set(['opened', 'takenOver', 'h
  */
 export function ItemNotice(props: ComponentProps<typeof StopOpened>): React.JSX.Element {
   const { kind, items } = props.finding;
-  const { federation, found } = props.checked;
+  const { federation } = props.checked;
   const { t } = useTranslation('later');
   const format = useFormat();
   const wording = wordingOf(props.finding);
   const labels = format.list(items.map(({ backup: { label } }) => t('list.label', { label })));
+  const lacked = kind === 'opened' ? openedIn(federation, props.overview).filter((each) => each.kind === null) : [];
+  const exposed = kind === 'opened' || kind === 'handed' ? [...items.map(({ backup }) => backup), ...lacked] : [];
   return (
     <Alert color="red" variant="light" icon={<Icon name="warning" />} title={t(`start.alerts.${wording}.title`)}>
       <Stack gap="xs" style={{ overflowWrap: 'anywhere' }}>
         <Text fw={EXPOSED.has(kind) ? 600 : 400}>{t(`start.alerts.${wording}.text`, { name: federation.name })}</Text>
         {items.length === 0 ? null : <Text size="sm">{t('list.affected', { labels })}</Text>}
-        {kind === 'opened' && found?.otherReleases !== undefined ? (
-          <Text size="sm">{t('takenOver.otherItem')}</Text>
-        ) : null}
+        {lacked.length > 0 ? <Text size="sm">{t('takenOver.otherItem')}</Text> : null}
         {kind === 'opened' ? <StopOpened {...props} /> : null}
+        <AnswerRelease backupIds={exposed.map(({ backupId }) => backupId)} />
       </Stack>
       {EXPOSED.has(kind) ? (
         <Folded title={t('list.contacts')}>

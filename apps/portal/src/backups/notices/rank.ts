@@ -23,6 +23,8 @@ const RANK = [
   // Someone is trying to get it, or may be trying unseen. She can still stop that.
   'recovery',
   'inheritance',
+  'warned',
+  'vetoPending',
   'overridden',
   'death',
   'unchecked',

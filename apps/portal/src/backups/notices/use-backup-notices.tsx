@@ -1,8 +1,9 @@
 /** What "My backups" says above its list about each federation's backups. */
 import type { DeviceOverview, FederationView } from '@wardkeep/client/browser';
-import { liveClaims } from '@wardkeep/client/internal';
+import { haveOtherKeys, liveClaims } from '@wardkeep/client/internal';
 import { ErrorNotice } from '@wardkeep/ui';
 import { useState } from 'react';
+import { useSearchParams } from 'react-router';
 import { WindingDownNotice } from '../../shell/winding-down-notice.js';
 import { ClaimAlarm } from '../claim-alarm.js';
 import { NoSpareNotice } from '../enrolment/no-spare.js';
@@ -14,12 +15,20 @@ import { useChecked } from '../use-check-up.js';
 import { findingsOf, itemsOf } from './findings.js';
 import { ItemNotice } from './item-notice.js';
 import type { Notice } from './ranked.js';
+import { VetoFromWarning } from './veto-from-warning.js';
 
 /** None of these can be folded away or put off. */
 export function useBackupNotices(federations: readonly FederationView[], overview: DeviceOverview): Notice[] {
   // A veto without effect shows that this device is blocked, before a check-up does.
   const [isVetoVoid, setVetoVoid] = useState<Readonly<Partial<Record<string, boolean>>>>({});
-  return useChecked(federations).flatMap((checked): Notice[] => {
+  const linked = useSearchParams()[0].get('claim');
+  const results = useChecked(federations);
+  const isSettled = results.length > 0 && results.every(({ found, error }) => found !== undefined || error !== null);
+  const isListed = results.some(({ found }) => found?.claims.some(({ claimId }) => claimId === linked));
+  // She may know of a claim that the check-up cannot show.
+  const isBlind =
+    linked === null ? results.some(({ found }) => haveOtherKeys(found?.outcomes ?? [])) : isSettled && !isListed;
+  const notices = results.flatMap((checked): Notice[] => {
     const { federation, found, error } = checked;
     const id = federation.federationId;
     const findings = findingsOf(checked, overview);
@@ -31,13 +40,14 @@ export function useBackupNotices(federations: readonly FederationView[], overvie
       content: (
         <ClaimAlarm
           {...{ claim, federation }}
+          isPending={overview.pendingVetoes.some(({ claimId }) => claimId === claim.claimId)}
           clockAheadMs={found?.clockCorrectedMs}
           onVeto={(isVoid) => setVetoVoid((before) => ({ ...before, [id]: isVoid }))}
         />
       ),
     }));
     const troubles = findings
-      .filter(({ kind }) => isTrouble(kind))
+      .filter(({ kind }) => isTrouble(kind) || kind === 'vetoPending')
       .map((finding): Notice => ({
         kind: finding.kind,
         id,
@@ -60,4 +70,5 @@ export function useBackupNotices(federations: readonly FederationView[], overvie
       { kind: 'noSpare', id, content: <NoSpareNotice backups={withoutSpare.map(({ backup }) => backup)} /> },
     ];
   });
+  return [...notices, { kind: 'warned', content: isBlind ? <VetoFromWarning /> : null }];
 }

@@ -3,6 +3,7 @@ import { CryptoError } from '@wardkeep/crypto/internal';
 import { ProtocolError } from '@wardkeep/protocol/internal';
 import {
   ClaimClosedError,
+  ClaimOpenError,
   FederationSplitError,
   InputError,
   InvalidAnswerError,
@@ -22,6 +23,7 @@ import { BrowserError } from '../errors.js';
 const CLASSES = {
   BrowserError,
   ClaimClosedError,
+  ClaimOpenError,
   CryptoError,
   FederationSplitError,
   InputError,

@@ -31,7 +31,7 @@ import { isSealedFor, type EnrolmentResult } from '../../owner/enrolment/stage-a
 import { openOwnBackup } from '../../owner/owner-statement.js';
 import { readPolicy, type OwnPolicy } from '../../owner/read-policy.js';
 import { reaffirmPolicy } from '../../owner/reaffirm-policy.js';
-import { resumeEnrolment } from '../../owner/resume-enrolment.js';
+import { continueEnrolment } from '../../owner/resume-enrolment.js';
 import { changeClaim } from '../claim/claim-session.js';
 import { eraseBlinds, newOwnerSeedOf, takeOversOf } from '../claim/erased-secrets.js';
 import type { AgreedBackup } from '../claim/query-claim.js';
@@ -158,7 +158,7 @@ async function renewRecovered(
   const minReceipts = 'fewest';
   const pending = (await readState(context)).enrolments.find((each) => each.backupId === backupId);
   if (pending !== undefined && pending.commit !== null && isSealedFor(pending, claim.federation.config))
-    return resumeEnrolment(context, backupId, { minReceipts });
+    return continueEnrolment(context, backupId, { minReceipts }, true);
   const hasHeirs = parseEnvelopeOf(manifest, 'manifest').body.header.paths.inheritance !== undefined;
   const { inheritance } = parseEnvelopeOf(policy, 'policy').body.paths;
   // The default would leave the backup to anyone with the phrase. An older version's heirs were removed by the lost one.

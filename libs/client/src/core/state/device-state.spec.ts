@@ -40,24 +40,34 @@ describe('when a device state is stored', () => {
     {},
     { contents: { identity: 'AAAAAAAAAAA' } },
     { bundlePlanKey: secret, stagedPolicies: [{ number: 2, issuedAt: 5 }] },
-  ])('writes version 3 for a backup with %j, and reads it back', async (members) => {
-    const { ownerKey } = samples.manifest.body.header;
-    const texts = { manifest: samples.manifest.text, epochPart: samples.manifest.text, policy: samples.policy.text };
-    const backup = {
-      federationId,
-      backupId: samples.policy.body.backupId,
-      backupVersion: 1,
-      ownerKey,
-      label: '',
-      ...texts,
-      receipts: [],
-      committedAt: 4,
-      ...members,
-    };
-    const text = encodeDeviceState({ ...full, backups: [backup] });
-    expect(JSON.parse(text).version).toBe(3);
-    expect((await parseDeviceState(text)).backups).toEqual([backup]);
-  });
+  ])(
+    'writes version 4 for a backup with %j, reads it back, and keeps a release to heirs of version 3',
+    async (members) => {
+      const { ownerKey } = samples.manifest.body.header;
+      const texts = { manifest: samples.manifest.text, epochPart: samples.manifest.text, policy: samples.policy.text };
+      const backup = {
+        federationId,
+        backupId: samples.policy.body.backupId,
+        backupVersion: 1,
+        ownerKey,
+        label: '',
+        ...texts,
+        receipts: [],
+        committedAt: 4,
+        ...members,
+      };
+      const text = encodeDeviceState({ ...full, backups: [backup] });
+      expect(JSON.parse(text).version).toBe(4);
+      expect((await parseDeviceState(text)).backups).toEqual([backup]);
+
+      const stored = JSON.parse(text);
+      const third = { ...stored, version: 3, backups: [{ ...stored.backups[0], heirsSince: 9 }] };
+      expect(await parseDeviceState(JSON.stringify(third))).toMatchObject({
+        backups: [backup],
+        exposures: [{ federationId, backupId: backup.backupId, claimId: null, kind: 'inheritance', learnedAt: 9 }],
+      });
+    },
+  );
 
   it('hides secrets from JSON.stringify, but includes them in the encoded state', () => {
     expect(JSON.stringify(full)).not.toContain(secretText);
@@ -76,7 +86,7 @@ describe('when a device state is stored', () => {
     ['version 0', JSON.stringify({ ...EMPTY_STATE, version: 0 }), 'STATE_MALFORMED'],
     ['an unknown member', JSON.stringify({ ...EMPTY_STATE, version: 3, more: 1 }), 'STATE_MALFORMED'],
     ['an unknown member in version 2', JSON.stringify({ ...EMPTY_STATE, version: 2, more: 1 }), 'STATE_MALFORMED'],
-    ['a later version', JSON.stringify({ version: 4 }), 'STATE_UNSUPPORTED'],
+    ['a later version', JSON.stringify({ version: 5 }), 'STATE_UNSUPPORTED'],
   ])('throws for %s', async (_name, text, code) => {
     await expect(parseDeviceState(text)).rejects.toThrowCode(code, 'InputError');
   });
@@ -108,7 +118,7 @@ describe('when a state is changed', () => {
   });
 
   it('leaves a state of a later version as it is, even for an import that replaces', async () => {
-    const later = JSON.stringify({ version: 4 });
+    const later = JSON.stringify({ version: 5 });
     const store = memoryStore(later);
     const exported = await exportPlainState({ store: memoryStore(encodeDeviceState(full)) });
     await expect(importState({ store }, exported, { replace: true })).rejects.toThrowCode('STATE_UNSUPPORTED');

@@ -4,19 +4,22 @@ import {
   epochField,
   federationIdField,
   membershipRecord,
+  statementIdField,
   timestampField,
 } from '@wardkeep/protocol/internal';
 import { EARLY_FORMAT_GUIDE, isEarlyDeviceState } from '@wardkeep/protocol/internal/early-format';
 import * as z from 'zod';
 import { InputError } from '../errors.js';
+import { exposureState } from './answers-state.js';
 import { claimState, joinState } from './claim-state.js';
 import { backupState, enrolmentState, ownerState } from './enrolment-state.js';
 import { migrateToVersion3 } from './migrate-to-version-3.js';
+import { migrateToVersion4 } from './migrate-to-version-4.js';
 import { parseStored } from './parse-stored.js';
 import { secretField } from './secret-field.js';
 
 /** Version of the stored format. A reader refuses a higher one, so it never overwrites what it does not understand. */
-const STATE_VERSION = 3;
+const STATE_VERSION = 4;
 
 const federationState = z.strictObject({
   federationId: federationIdField,
@@ -56,6 +59,11 @@ const deviceState = z.strictObject({
   claims: z.array(claimState),
   joins: z.array(joinState),
   mails: z.array(mailState),
+  /** The vetoes that q guardians have neither confirmed nor refused. */
+  pendingVetoes: z.array(envelopeTextField).optional(),
+  /** Recoveries that are hers although `claims` lacks them: another device's, or dropped from this one. */
+  ownClaims: z.array(statementIdField).optional(),
+  exposures: z.array(exposureState).optional(),
 });
 export type DeviceState = z.output<typeof deviceState>;
 
@@ -93,7 +101,8 @@ export async function parseDeviceState(text: string): Promise<DeviceState> {
     const todo = `ask the guardians for exports and open the backups by emergency recovery (${EARLY_FORMAT_GUIDE})`;
     throw new InputError('STATE_EARLY_FORMAT', `device state is in the early format: ${todo}`);
   }
-  return parseStored(deviceState, version === STATE_VERSION ? members : await migrateToVersion3(members));
+  if (version === STATE_VERSION) return parseStored(deviceState, members);
+  return parseStored(deviceState, migrateToVersion4(version === 3 ? members : await migrateToVersion3(members)));
 }
 
 /** Serialises a state. The text contains private keys and belongs only in a `DeviceStore`. */

@@ -13,6 +13,7 @@ import {
   typedIdentity,
 } from '@wardkeep/protocol/internal';
 import * as z from 'zod';
+import { claimsAskedState } from './answers-state.js';
 import { contentsState } from './contents-state.js';
 import { secretField } from './secret-field.js';
 
@@ -23,6 +24,8 @@ export const ownerState = z.strictObject({
   seed: secretField(32),
   /** New backups use the newest key. Null for a recovery's key that is not known to hold an item, which ranks as the oldest. */
   createdAt: timestampField.nullable(),
+  /** Set from a question about this key's open claims until the next saving or check-in. */
+  claimsAsked: claimsAskedState.optional(),
 });
 export type StoredOwner = z.output<typeof ownerState>;
 
@@ -72,8 +75,6 @@ export const backupState = z.strictObject({
   newIdentity: typedIdentity.optional(),
   /** Time at which a requested deletion takes effect. */
   endsAt: timestampField.optional(),
-  /** Time at which this device learned of a release to heirs. */
-  heirsSince: timestampField.optional(),
   /** For a will that was taken over unopened: the key that decrypts the former owner key's plan. */
   formerContentKey: secretField(32).optional(),
   /** Between a recovery and the renewal: the plan key in the version's bundle, which is still the former owner key's. */

@@ -3,7 +3,7 @@
  * the same steps.
  *
  * Those versions keep several facts inside members that mean something else. Only this file knows how. Members that it does not name
- * pass through, and the caller checks the result against the schema of version 3.
+ * pass through, and the caller migrates the result further and checks it.
  */
 import { cryptoReady, encodeBase64url, signingKeyPairFromSeed, utf8 } from '@wardkeep/crypto/internal';
 import {

@@ -22,7 +22,7 @@ export interface NewVersionRequest extends EnrolRequest {
  *
  * @param request - an omitted label, policy, plan or warning address is kept, even if another device of the owner set
  *   it
- * @param source - where omitted settings come from; `stored` saves a round of requests right after a recovery
+ * @param source - where omitted settings come from; `stored` is for a recovery's own renewal, which asks about no claim
  * @throws InputError NOT_ENROLLED unless this device has the backup or a pending version of it
  * @throws InputError VAULT_SHARE_REPLACED, CONDITIONS_UNCONFIRMED
  * @throws as `enrol`
@@ -49,7 +49,11 @@ export async function commitRenewal(
   const filled = { ...request, ...kept, label: request.label ?? known?.label };
   const paths = { recovery: filled.policy, inheritance: filled.inheritance?.policy };
   if (report && newest) requireChosen(report, newest, paths, federation.config.size);
-  return enrolVersion(context, filled, { ...numbers, replacedPolicy: newest?.policy });
+  return enrolVersion(
+    context,
+    { ...filled, isRecovered: source === 'stored' },
+    { ...numbers, replacedPolicy: newest?.policy },
+  );
 }
 
 /** A new contact text changes only that part of the previous plan. */

@@ -37,7 +37,7 @@ export interface RenewRequest extends NewVersionRequest {
  * ```ts
  * const { differences } = await previewRenewal(context, { backupId, identity, secrets, memorable });
  * ```
- * @throws InputError NOT_JOINED, NOT_ENROLLED, INPUT_INVALID, VAULT_SHARE_REPLACED
+ * @throws InputError NOT_JOINED, NOT_ENROLLED, INPUT_INVALID, VAULT_SHARE_REPLACED; ClaimOpenError
  * @throws InputError SECRET_BROKEN as `enrol`, but never for a secret that the backup may already hold
  * @throws RefusedError OWNER_KEY_REPLACED; OWNER_KEY_OVERRIDDEN if guardians refuse the rehearsal with that code
  * @throws ProtocolError as `normalizeIdentity` and `normalizeMemorable`
@@ -175,9 +175,8 @@ async function rehearseRenewal(context: ClientContext, { old, request }: Renewal
   if (memorable === null || isNewMemorable === true) return 'other-memorable';
   try {
     const keys: SigningKey[] = [];
-    const { outcome } = await rehearseWith(context, { backupId, federationId, memorable, mayBeDeleted: true }, (key) =>
-      keys.push(key),
-    );
+    const rehearsal = { backupId, federationId, memorable, mayBeDeleted: true, isForSaving: true } as const;
+    const { outcome } = await rehearseWith(context, rehearsal, (key) => keys.push(key));
     return outcome === 'right' || outcome === 'wrong' ? (keys[0] ?? 'other-memorable') : outcome;
   } catch (error) {
     // Guardians would refuse the renewal for the same reason.

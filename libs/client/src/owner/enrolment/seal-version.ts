@@ -127,6 +127,7 @@ interface SealedVersion {
   readonly entry: StoredEnrolment;
   readonly origin: BackupOrigin;
   readonly owner: DeviceOwnerKey;
+  readonly lookupId: LookupId;
 }
 
 /**
@@ -200,7 +201,7 @@ export async function sealVersion(
     commit: null,
     startedAt: context.clock.now(),
   };
-  return { entry, origin, owner };
+  return { entry, origin, owner, lookupId: await lookupId };
 }
 
 /** Stores a sealed version and its owner key, so that the enrolment survives a crash. */
@@ -211,7 +212,9 @@ export async function storeVersion(
   await changeState(context, (latest) =>
     withStagedPolicies({
       ...withStagedPolicies(latest),
-      owners: withEntry(latest.owners, owner.stored, ({ key }) => key === owner.stored.key),
+      owners: latest.owners.some(({ key }) => key === owner.stored.key)
+        ? latest.owners
+        : [...latest.owners, owner.stored],
       enrolments: withEntry(latest.enrolments, entry, (old) => isSameBackup(old, entry)),
     }),
   );

@@ -79,7 +79,10 @@ export async function stageAndCommit(
   context: ClientContext,
   federation: JoinedFederation,
   stored: StoredEnrolment,
-  options: ReceiptOptions & { readonly isUnattended?: boolean | undefined },
+  options: ReceiptOptions & {
+    readonly isUnattended?: boolean | undefined;
+    readonly beforeCommit?: (() => Promise<void>) | undefined;
+  },
 ): Promise<EnrolmentResult> {
   const { guardians, size } = federation.config;
   const mayLackSpare =
@@ -93,6 +96,7 @@ export async function stageAndCommit(
     throw error;
   };
   const staging = await withProgress(context, 'stage', () => stage(context, federation, stored, need)).catch(fail);
+  await options.beforeCommit?.().catch(fail);
   const entry = await saveCommit(context, federation, stored, staging);
   const committing = await withProgress(context, 'commit', () => commit(context, federation, entry)).catch(fail);
   const receipts = entry.receipts.filter(({ index }) => !committing.lost.includes(index));

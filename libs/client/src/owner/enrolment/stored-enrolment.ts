@@ -135,14 +135,16 @@ export async function saveBackup(context: ClientContext, entry: StoredEnrolment,
   }));
 }
 
-/** Guardians accept one check-in a minute, so the last one, such as the rehearsal's, must remain to be resent. */
+/** Vetoes remain to be resent. So does the last check-in, such as the rehearsal's, because guardians accept one a minute. */
 function carriedOver(
   { backups }: DeviceState,
   entry: StoredEnrolment,
 ): Pick<StoredBackup, 'newIdentity' | 'recentStatements'> {
   const replaced = backups.find((old) => isSameBackup(old, entry));
-  const checkIn = replaced?.recentStatements?.findLast((text) => parseEnvelope(text).body.type === 'check-in');
-  return { newIdentity: replaced?.newIdentity, ...(checkIn !== undefined && { recentStatements: [checkIn] }) };
+  const recent = replaced?.recentStatements ?? [];
+  const checkIn = recent.findLast((text) => parseEnvelope(text).body.type === 'check-in');
+  const kept = recent.filter((text) => text === checkIn || parseEnvelope(text).body.type === 'veto');
+  return { newIdentity: replaced?.newIdentity, ...(kept.length > 0 && { recentStatements: kept }) };
 }
 
 async function replace(context: ClientContext, entry: StoredEnrolment): Promise<void> {

@@ -103,8 +103,6 @@ export interface CheckUpResult {
   readonly backups: readonly BackupHealth[];
   /** The owner should veto any claim that they did not open. */
   readonly claims: readonly ReportedClaim[];
-  /** Her items that this device lacks, and that another device's claim has opened or taken over. Absent if there are none. */
-  readonly otherReleases?: readonly { readonly claimId: string; readonly backupId: string }[];
   /** Ids of her key's items that this device lacks. `fetchOwnItems` says which of them it can add. Absent if there are none. */
   readonly otherBackups?: readonly string[];
   /** A living owner should refute these with a check-in. */

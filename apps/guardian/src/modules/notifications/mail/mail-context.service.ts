@@ -46,7 +46,7 @@ export class MailContextService {
       role: place.role,
       federation: membership.name,
       portal: this.config.file.publicUrl,
-      pauseLink: isOver ? undefined : this.#findPauseLink(message, topic, language),
+      ...(!isOver && this.#findLinks(message, topic, language)),
       guardians: await this.changes.listAddresses(membership),
     };
   }
@@ -79,9 +79,13 @@ export class MailContextService {
     return (await this.people.list(claim, rows, derived)).find((each) => each.recipient === recipient);
   }
 
-  #findPauseLink({ place, recipient }: MailMessage, { claim }: Topic, language: string) {
+  #findLinks({ place, recipient }: MailMessage, { claim }: Topic, language: string) {
     if (claim === undefined || place.role !== 'owner') return undefined;
-    return this.pauseLinks.urlOf(claim.claim_id, recipient, language);
+    const { claim_id: claimId } = claim;
+    return {
+      pauseLink: this.pauseLinks.urlOf(claimId, recipient, language),
+      vetoLink: this.pauseLinks.vetoUrlOf(claimId),
+    };
   }
 }
 

@@ -43,6 +43,8 @@ export interface MailContext {
   /** Whether a mail about backups covers wills too. */
   readonly hasWills?: boolean;
   readonly pauseLink?: string | undefined;
+  /** Replaces the link to her backups while she can veto. */
+  readonly vetoLink?: string | undefined;
   /** URL of this guardian's portal. */
   readonly portal: string;
   readonly guardians: readonly { readonly name: string; readonly contact: string }[];
@@ -89,7 +91,7 @@ export function renderNotification(about: MailContext): { readonly subject: stri
     ...(hasSooner ? [translate(isOwner ? 'also.sooner' : 'also.sooner.others')] : []),
     ...detailsOf(about).map(translate),
     // Only owners have a list of backups to link to.
-    `${translate(`act.${actOf(about)}`)}\n${portalLink(about.portal, isOwner ? 'backups' : '')}`,
+    `${translate(`act.${actOf(about)}`)}\n${about.vetoLink ?? portalLink(about.portal, isOwner ? 'backups' : '')}`,
     ...otherWaysOf(about, messages),
     ...closingOf(about),
   ];

@@ -1,0 +1,53 @@
+import { Alert, Stack, Text, TextInput } from '@mantine/core';
+import { ConfirmByHold, errorCode, ErrorNotice, Icon } from '@wardkeep/ui';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useSearchParams } from 'react-router';
+import { useTask } from '../../device/use-task.js';
+
+/** The errors after which a veto is pending. */
+const UNCONFIRMED = ['TOO_FEW_GUARDIANS', 'FEDERATION_SPLIT'];
+
+/**
+ * Stops a claim that this device cannot see. It knows the claim from the link that opened the page, or from one that she pastes,
+ * because her keys may be at another address or in an installed app.
+ */
+export function VetoFromWarning(): React.JSX.Element {
+  const { t } = useTranslation('later');
+  const linked = useSearchParams()[0].get('claim');
+  const task = useTask();
+  const [pasted, setPasted] = useState('');
+  const [effect, setEffect] = useState<'stopped' | 'void' | null>(null);
+  const veto = (): void =>
+    void task.run(async (client, options) => {
+      const outcomes = await client.vetoFromWarning(linked ?? pasted, options);
+      setEffect(outcomes.some(({ isVoid }) => isVoid) ? 'void' : 'stopped');
+    });
+  if (effect === 'stopped') {
+    return (
+      <Alert color="ward" role="status" icon={<Icon name="check" />} title={t('alarm.stoppedTitle')}>
+        {t('alarm.stoppedText')}
+      </Alert>
+    );
+  }
+  const isPending = UNCONFIRMED.some((code) => code === errorCode(task.error));
+  return (
+    <Alert color="red" variant="light" icon={<Icon name="warning" />} title={t('warned.title')}>
+      <Stack gap="sm">
+        <Text>{t('warned.text')}</Text>
+        {linked === null ? (
+          <TextInput label={t('warned.link')} value={pasted} onChange={({ target }) => setPasted(target.value)} />
+        ) : null}
+        {effect === 'void' ? <Text fw={700}>{t('alarm.overridden.veto')}</Text> : null}
+        {isPending ? (
+          <Text fw={700} role="status">
+            {t('warned.sent')}
+          </Text>
+        ) : (
+          <ErrorNotice error={task.error} />
+        )}
+        <ConfirmByHold color="red" label={t('alarm.veto')} loading={task.isRunning} onConfirm={veto} />
+      </Stack>
+    </Alert>
+  );
+}

@@ -1,0 +1,156 @@
+/** Keeps a device from saving or checking in during a claim without asking its holder (docs/adr/devices.md). */
+import {
+  isClosedStatus,
+  parseEnvelopeOf,
+  parseGuardianIndex,
+  verificationWords,
+  type CheckUpResponse,
+} from '@wardkeep/protocol/internal';
+import {
+  changeState,
+  ClaimOpenError,
+  collect,
+  groupByAgreement,
+  quorumError,
+  readState,
+  type ClientContext,
+  type DeviceState,
+  type JoinedFederation,
+  type OpenClaim,
+  type StoredBackup,
+  type StoredOwner,
+} from '../core/index.js';
+import { isOwnClaim } from './answers.js';
+import { requestHealth } from './health/request.js';
+import { getOwnerKey } from './owner-key.js';
+import { storedVetoesOf, veto } from './veto.js';
+
+/** For this long after a question, the next try ignores newer claims. Otherwise a stream of them would lock her out. */
+const RETRY_MS = 15 * 60_000;
+
+/** What the device is about to sign. */
+export interface Intent {
+  /** A sign of life conflicts only with a claim of her death. */
+  readonly act: 'saving' | 'sign-of-life';
+  /** The device's items that are, or may be, under the name concerned. */
+  readonly items: readonly StoredBackup[];
+  /** Set if a later step of the same operation asks again. */
+  readonly isPreliminary?: boolean;
+}
+
+type Report = CheckUpResponse['claims'][number];
+type Listed = Pick<OpenClaim, 'kind'> & Pick<Report, 'backupId'> & { readonly claimId: OpenClaim['claimId'] };
+
+const isLive = (status: string): boolean => !isClosedStatus(status) && status !== 'released';
+
+function liveIn({ claims }: CheckUpResponse): Listed[] {
+  return claims
+    .filter(({ status, otherItem }) => isLive(status) || (otherItem !== undefined && isLive(otherItem.status)))
+    .map(({ claim, backupId }) => {
+      const { id, body } = parseEnvelopeOf(claim, 'claim');
+      return { claimId: id, kind: body.kind, backupId };
+    });
+}
+
+/**
+ * Returns once no claim on these items awaits her answer. If guardians lack a veto that she gave, it is sent again.
+ *
+ * @throws ClaimOpenError; TooFewGuardiansError or RefusedError if fewer than q guardians list the claims
+ */
+export async function requireClaimsAnswered(
+  context: ClientContext,
+  federation: JoinedFederation,
+  intent: Intent,
+): Promise<void> {
+  const state = await readState(context);
+  const now = context.clock.now();
+  const perKey = await Promise.all(
+    intent.items
+      .filter((item, at, all) => all.findIndex(({ ownerKey }) => ownerKey === item.ownerKey) === at)
+      .map((item) => findUnanswered(context, federation, { state, intent, now }, item)),
+  );
+  const unanswered = perKey.flatMap((each) => each.unanswered);
+  if (unanswered.length > 0) {
+    await saveAsked(context, perKey, ({ open }, before) =>
+      isRecent(before, now) ? before : { at: now, claimIds: open },
+    );
+    throw new ClaimOpenError(describe(unanswered, intent.items));
+  }
+  for (const { claimId, backupId } of perKey.flatMap((each) => each.vetoed))
+    await veto(context, { claimId, backupId, federationId: federation.federationId });
+  if (intent.isPreliminary !== true && perKey.some(({ owner }) => owner.claimsAsked !== undefined))
+    await saveAsked(context, perKey, () => undefined);
+}
+
+type Asked = StoredOwner['claimsAsked'];
+
+const isRecent = (asked: Asked, now: number): asked is NonNullable<Asked> =>
+  asked !== undefined && now >= asked.at && now < asked.at + RETRY_MS;
+
+/** The claims that guardians list for the key of `item`. */
+async function findUnanswered(
+  context: ClientContext,
+  federation: JoinedFederation,
+  { state, intent, now }: { readonly state: DeviceState; readonly intent: Intent; readonly now: number },
+  item: StoredBackup,
+) {
+  const { size } = federation.config;
+  const owner = getOwnerKey(state, item);
+  const { claimsAsked } = owner.stored;
+  const conflicts = ({ claimId, kind, backupId }: Listed): boolean =>
+    intent.items.some((each) => each.backupId === backupId) &&
+    (kind === 'inheritance' || (intent.act === 'saving' && !isOwnClaim(state, claimId))) &&
+    (!isRecent(claimsAsked, now) || claimsAsked.claimIds.includes(claimId));
+  const need = size.approvalThreshold;
+  const { ok, outcomes } = await collect(
+    context,
+    federation.guardians,
+    async (guardian, options) => liveIn((await requestHealth(context, federation, owner, guardian, options)).response),
+    // After one report of a claim, every guardian is heard.
+    { step: 'check-up', isEnough: (ok) => ok.length >= need && !ok.some(({ value }) => value.some(conflicts)) },
+  );
+  if (ok.length < need) throw quorumError('check-up', need, outcomes);
+  const reports = ok.flatMap(({ index, value: listed }) => listed.map((value) => ({ index, value })));
+  // Fewer guardians could invent claims to lock her out. So many could also just refuse what she signs.
+  const open = groupByAgreement(reports, ({ claimId, backupId }) => `${claimId}/${backupId}`)
+    .filter(({ indexes }) => size.hasClosingRejections(indexes.map(parseGuardianIndex)))
+    .map(({ value }) => value);
+  const conflicting = open.filter(conflicts);
+  const given = storedVetoesOf(state, item.federationId).map(({ body }) => body);
+  const isVetoed = ({ claimId, backupId }: Listed): boolean =>
+    given.some((each) => each.claimId === claimId && each.backupId === backupId);
+  return {
+    owner: owner.stored,
+    open: [...new Set(open.map(({ claimId }) => claimId))],
+    vetoed: conflicting.filter(isVetoed),
+    unanswered: conflicting.filter((each) => !isVetoed(each)),
+  };
+}
+
+async function saveAsked<Found extends { readonly owner: StoredOwner }>(
+  context: ClientContext,
+  perKey: readonly Found[],
+  next: (found: Found, before: Asked) => Asked,
+): Promise<void> {
+  await changeState(context, (state) => ({
+    ...state,
+    owners: state.owners.map((stored) => {
+      const found = perKey.find(({ owner }) => owner.key === stored.key);
+      return found === undefined ? stored : { ...stored, claimsAsked: next(found, stored.claimsAsked) };
+    }),
+  }));
+}
+
+function describe(unanswered: readonly Listed[], items: readonly StoredBackup[]): OpenClaim[] {
+  return [...new Map(unanswered.map(({ claimId, kind }) => [claimId, kind]))].flatMap(([claimId, kind]) => {
+    const claimed = items.filter((item) =>
+      unanswered.some((each) => each.claimId === claimId && each.backupId === item.backupId),
+    );
+    const named = claimed.find(({ identity }) => identity !== undefined) ?? claimed[0];
+    if (named === undefined) return [];
+    const { federationId, identity, label } = named;
+    const name = identity === undefined ? null : `${identity.givenNames} ${identity.surname}`.trim();
+    const backupIds = claimed.map(({ backupId }) => backupId);
+    return { federationId, claimId, kind, words: verificationWords(claimId), backupIds, name, label };
+  });
+}
