@@ -284,7 +284,6 @@ export const FIRE_LIVES: Readonly<Record<string, Script>> = {
     drop,
     on('everybody', the.refresh, { until: 'done' }),
     renewWithConsent,
-    // G1 had erased the older version, and with it the address that it would otherwise still warn.
     wait(35),
     claim('Ada'),
     concludeClaims,

@@ -163,7 +163,7 @@ export class Life {
       // A guardian that was away may still list a version that the others have rightly erased.
       const isSpent = (version: RealVersion): boolean =>
         manifestIds.includes(version.manifestId) &&
-        !mustBeKept(this.situationOf(version.item.owner), version.item, version);
+        !mustBeKept(version);
       const planted = this.planted.filter(({ manifestId, isDamaged }) => isDamaged && manifestIds.includes(manifestId));
       const lost =
         planted.length + this.versions.filter((each) => each.isLost || isSpent(each)).length + this.unevenVersions;

@@ -67,7 +67,7 @@ export const RENEWAL_LIVES: Readonly<Record<string, Script>> = {
     '2-of-3',
     enrol('Ada'),
     on('Ada', the.remove),
-    wait(121),
+    on('Ada', the.erase),
     on('Ada', the.claimAsOwner, QUORUM),
     wait(7),
     on('Ada', renewErased, terms()),

@@ -46,6 +46,7 @@ export const RESTORE_LIVES: Readonly<Record<string, Script>> = {
     wait(150),
     on('Ada', the.addItem, { terms: terms(), withWill: false }),
     on("Ada's item 2", the.remove),
+    on("Ada's item 2", the.erase),
     wait(121),
     wait(1),
     on('G1', the.restore),

@@ -23,7 +23,8 @@ async function thiefTriesToRecover(history: History): Promise<void> {
 async function ownerTakesAllBack(history: History): Promise<void> {
   const { truth, world, judge } = history;
   await thiefTriesToRecover(history);
-  const items = await judge.listKept();
+  await judge.requireKept();
+  const items = truth.herItems;
   const claims = new Map<string, Claim>();
   const openedAt = world.now;
   for (const name of HER_NAMES) claims.set(name, await history.open('Ada', [name]));
@@ -105,7 +106,8 @@ async function follow(history: History, claims: readonly Claim[]) {
 async function heirsInherit(history: History, isSettled: boolean): Promise<void> {
   const { truth, world, judge } = history;
   await correctReports(history);
-  const bequests = (await judge.listKept()).flatMap((item) =>
+  await judge.requireKept();
+  const bequests = truth.herItems.flatMap((item) =>
     dueOf(truth.lastChoice(item)).map((heir) => ({ item, heir })),
   );
   const dateOf = (key: string): number => {

@@ -70,16 +70,10 @@ export class Judge {
     return this.truth.reportsCovering(act, names).length > 0;
   }
 
-  /** @returns the items whose last version guardians still hold */
-  async listKept(): Promise<string[]> {
-    const kept: string[] = [];
-    for (const item of this.truth.herItems) {
-      const version = this.truth.lastVersion(item);
-      if (await this.world.holds(version)) kept.push(item);
-      else if (this.truth.isContestOver(item, this.world.now)) continue;
-      else throw new Violation('loss', `${version.id} is erased`);
-    }
-    return kept;
+  /** Guardians hold the last version of each item that she has not deleted, however late a theft comes to light. */
+  async requireKept(): Promise<void> {
+    for (const version of this.truth.herItems.map(this.truth.lastVersion))
+      if (!(await this.world.holds(version))) throw new Violation('loss', `${version.id} is erased`);
   }
 
   /** Her heir did not get an item, although guardians followed the recipe. */

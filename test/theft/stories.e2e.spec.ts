@@ -22,6 +22,7 @@ const STORIES = [
   'he steals her phone; she recovers; she reports too early a date; she takes over her will; he steals her phone; he replaces her will; she recovers; she reports',
   'he steals her phone; he reports her phone as his, and recovers her wallet under his own name; she reports; he renames her wallet; 130 days pass; every guardian is replaced',
   'he steals her phone; he renames her wallet; she names Dina; she reports',
+  'he steals her phone; she dies; he deletes her wallet; 130 days pass',
 ];
 
 it.each(STORIES)('keeps the six properties when %s', (events) => {

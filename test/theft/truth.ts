@@ -1,8 +1,6 @@
 // Who really did what, and what guardians were told. Nothing here is read from the product's state.
 import { type Claim, DAY, type Heir, HER_NAMES, type Name, type Person, type Version } from './world.js';
 
-/** Promise 6: the time in which she can contest a deletion or a replacement. */
-const CONTEST_MS = 120 * DAY;
 const DELETION_MS = 30 * DAY;
 
 /** A change that guardians accepted. */
@@ -124,23 +122,8 @@ export class Truth {
     );
   }
 
-  /**
-   * Whether the thief replaced or deleted her last version, and nobody reported that in time. A report with too late a date
-   * also keeps her version, unless he has moved the item to a key of his own.
-   */
-  isContestOver(item: string, now: number): boolean {
-    const version = this.lastVersion(item);
-    const acts = this.actsOn(item);
-    const later = acts.slice(acts.findIndex((act) => act.version === version) + 1).filter(isDestructive);
-    const hasMoved = this.thiefsKeys.has(this.holders.get(item)!);
-    const isContested = (act: Act): boolean =>
-      this.reportsUnder([version.name]).some(
-        ({ key, at, since }) => key === act.key && at < act.at + CONTEST_MS && (since < act.at || !hasMoved),
-      );
-    // Each theft needs its own report.
-    const firsts = later.filter((act) => act === later.find(({ key }) => key === act.key));
-    return firsts.some((act) => now >= act.at + CONTEST_MS && !isContested(act));
-  }
+  /** Who last renewed or deleted an item. */
+  closerOf = (item: string): Person => this.actsOn(item).findLast(isDestructive)!.by;
 
   /** Whether her own device has signed the thief's conditions again, and she has chosen none since. */
   hasCarriedTheft(item: string): boolean {

@@ -9,6 +9,7 @@ export { claimAsHeir, claimAsImpostor, claimAsOwner, continueClaim } from './cla
 export { crash } from './crash.js';
 export { remove } from './delete.js';
 export { addDevice, addItem, enrol } from './enrol.js';
+export { erase } from './erase.js';
 export { die, loseDevice, stealDevice } from './owner-events.js';
 export { destroy, flipBit } from './flip-bit.js';
 export { guess } from './guess.js';

@@ -61,9 +61,9 @@ export const heldItems = (life: Life): RealItem[] =>
 /** Those of them that are neither deleted nor lost. */
 export const activeItems = (life: Life): RealItem[] => heldItems(life).filter(isThere);
 
-/** A guardian keeps at most eight versions of a backup (docs/reference/limits.md), and failed renewals take some. */
+/** A backup takes at most eight versions in a week (docs/reference/limits.md), and failed renewals take some. */
 export const canRenew = (life: Life, { versions }: RealItem): boolean =>
-  life.federation.canEnrol && versions.filter(({ isErased }) => !isErased).length < 5;
+  life.federation.canEnrol && versions.filter(({ at }) => at > Date.now() - 130 * DAY).length < 4;
 
 export const actOf = ({ device }: RealItem): Act => ({
   at: Date.now(),

@@ -1,4 +1,3 @@
-import { DAY } from '../oracle/history.js';
 import { mustBeKept } from '../oracle/retention.js';
 import { hasWill, newestOf } from '../people.js';
 import { command } from './command.js';
@@ -38,15 +37,7 @@ export const undoDeletion = command({
   weight: 16,
   args: TERMS,
   targets: (life) =>
-    heldItems(life).filter((item) => {
-      const tomorrow = { ...life.situationOf(item.owner), now: Date.now() + DAY };
-      return (
-        deletedAt(item) !== null &&
-        mustBeKept(tomorrow, item, newestOf(item)) &&
-        !newestOf(item).isLost &&
-        canRenew(life, item)
-      );
-    }),
+    heldItems(life).filter((item) => deletedAt(item) !== null && mustBeKept(newestOf(item)) && !newestOf(item).isLost && canRenew(life, item)),
   run: (life, item, terms) => enrolVersion(life, item, terms, hasWill(item)),
 });
 

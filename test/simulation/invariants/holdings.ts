@@ -41,7 +41,7 @@ function check(life: Life, version: RealVersion, guardian: Guardian, holding: Ho
   const found = `${version.name} is ${holding} on ${guardian.name}`;
   if (holding === 'intact') version.damagedOn.delete(guardian);
   if (holding !== 'intact' && !version.isLost && !version.isErased && !version.damagedOn.has(guardian)) {
-    if (mustBeKept(situation, item, version)) life.fail('retention', `${found}, but has to be kept`);
+    if (mustBeKept(version)) life.fail('retention', `${found}, but has to be kept`);
   }
   if (holding === 'absent') return;
   // Tolerance: an old share file brings erased data back. The restored node has to erase it again, and must not release it.

@@ -73,7 +73,7 @@ function checkRenamed(life: Life, claim: RealClaim, listed: readonly { backupId:
   if (JSON.stringify(listed).includes(ALIAS)) life.fail('status', `${claim.name} learns a new name`);
   if (claim.kind !== 'recovery' || quorumAt(situation, standingApprovals(claim), 'latest') === Infinity) return;
   for (const item of claim.owner.items.filter((each) => each.form !== 'will' && newestOf(each).isRenamed === true)) {
-    const isRetained = item.versions.some((each) => each.isRenamed !== true && mustBeKept(situation, item, each));
+    const isRetained = item.versions.some((each) => each.isRenamed !== true && mustBeKept(each));
     if (isRetained && listed.every(({ backupId }) => backupId !== item.backupId))
       life.fail('status', `${claim.name} is not told of ${item.name}, which was renamed`);
   }

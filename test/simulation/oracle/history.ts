@@ -70,6 +70,8 @@ export interface Version extends Act {
   isLost: boolean;
   /** When guardians dropped the lost renewals after it, which then leave the item's versions. */
   broughtBackAt?: number;
+  /** Set once q guardians have met her and signed. `isDeleted` is false if she wanted to keep its successor. */
+  erasure?: { readonly at: number; readonly isDeleted: boolean };
   /** Whether it carries a name that no claim gives. */
   readonly isRenamed?: boolean;
 }

@@ -166,14 +166,18 @@ describe('the oracle', () => {
     expect([day - 0.1, day + 0.1].map(will.verdictOn)).toEqual(['never', 'may']);
   });
 
-  it('keeps a replaced will and its plan for 120 days, and then requires their erasure', () => {
+  it('keeps a deleted will and its plan until guardians sign, and then requires their erasure', () => {
     const { owner, item, on } = claimedWill();
     owner.claims.pop();
-    const [replaced] = commit(10, item).versions;
-    expect([129, 131].map((day) => mustBeKept(on(day), item, replaced!))).toEqual([true, false]);
-    expect([129, 131].map((day) => mustBeErased(on(day), item, replaced!))).toEqual([false, true]);
-    expect([129, 131].map((day) => mustKeepPlan(on(day), item, replaced!.policy))).toEqual([true, false]);
-    expect([129, 131].map((day) => mustErasePlan(on(day), item, replaced!.policy))).toEqual([false, true]);
+    const version = item.versions[0]!;
+    const verdicts = () => [
+      [mustBeKept(version), mustKeepPlan(on(900), item, version.policy)],
+      [mustBeErased(on(900), item, version), mustErasePlan(on(900), item, version.policy)],
+    ];
+    item.deletions.push({ ...version, at: on(10).now });
+    expect(verdicts().flat()).toEqual([true, true, false, false]);
+    version.erasure = { at: on(800).now, isDeleted: true };
+    expect(verdicts().flat()).toEqual([false, false, true, true]);
   });
 
   it.each([

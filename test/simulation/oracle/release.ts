@@ -41,7 +41,7 @@ function findVersionObstacle(reading: Reading, version: Version): string | null 
   if (claim.openedAt < (version.broughtBackAt ?? 0)) return 'it was brought back after the claim opened';
   if (lastOf(item.versions) > version.at) return 'a newer version has replaced it';
   if (item.deletions.some((each) => isDeletedFor(reading, version, each))) return 'it is deleted';
-  if (bound === 'latest' && !mustBeKept(reading, item, version)) return 'it may be erased';
+  if (bound === 'latest' && !mustBeKept(version)) return 'it may be erased';
   return null;
 }
 

@@ -16,7 +16,7 @@ import {
   type Reading,
 } from './history.js';
 
-/** How long she can contest a deletion or a replacement. */
+/** How long a replaced plan stays that no version needs. */
 const RETENTION = 120 * DAY;
 
 const hasPathForHeirs = ({ form }: Item, { policy }: Version): boolean => policy.will !== null && form !== 'unplanned';
@@ -38,7 +38,7 @@ const afterClaims = (
     due,
   );
 
-/** Room: promise 6 lets a claim that has ended early keep a version while she opens another. */
+/** Room: a claim that has opened an item stays open for the others, and guardians may not know yet that it has ended. */
 const keptUntil = ({ closedAt, kind }: Claim): number =>
   (closedAt ?? Infinity) + PERIODS[kind].undecided + PERIODS[kind].ready;
 
@@ -65,38 +65,24 @@ export function isDeletedFor(reading: Reading, version: Version, deletion: Act):
 
 export const isCurrent = (item: Item, version: Version): boolean => endsOf(item, version).length === 0;
 
-export function mustBeKept(situation: Situation, item: Item, version: Version): boolean {
-  const endedAt = endsOf(item, version)[0]?.at ?? Infinity;
-  return situation.now < dateOf(situation, Math.max(endedAt, waitsRestartedAt(situation)), 'earliest') + RETENTION;
-}
+/** No key and no lapse of time erases a version. */
+export const mustBeKept = ({ erasure }: Version): boolean => erasure === undefined;
 
-export function mustBeErased(situation: Situation, item: Item, version: Version): boolean {
-  const end = endsOf(item, version).find((act) => {
-    const isDeletion = item.deletions.includes(act);
-    // Room: a key that a take-over replaced may have been stolen, so its renewals need not erase anything either.
-    const isUndone = lastOf(item.takeOvers) > act.at || (isDeletion && lastOf(item.versions) > act.at);
-    // Room: nothing says for how long a lost version preserves its predecessor.
-    const isLost = item.versions.some((each) => each === act && each.isLost);
-    return !isUndone && !isLost;
-  });
-  if (end === undefined) return false;
-  // Room: retention may run from a deletion or from its effect, and on a new machine from its start.
-  const from = Math.max(
-    dateOf(situation, Math.max(end.at, waitsRestartedAt(situation)), 'latest'),
-    situation.guardian?.heldSince ?? 0,
-  );
-  const delay = item.deletions.includes(end) ? deletionDelayOf(item, version) : 0;
-  return situation.now > afterClaims(situation, from + delay + RETENTION, keptUntil);
+/** Room: a replaced version waits for copies of its successor, which only scripts make. */
+export function mustBeErased(situation: Situation, item: Item, { erasure }: Version): boolean {
+  if (erasure?.isDeleted !== true || Math.max(lastOf(item.versions), lastOf(item.takeOvers)) > erasure.at) return false;
+  const from = Math.max(dateOf(situation, erasure.at, 'latest'), situation.guardian?.heldSince ?? 0);
+  return situation.now > afterClaims(situation, from, keptUntil);
 }
 
 /** Promise 7: whenever a theft comes to light, guardians must be able to identify the heirs to whom she had left a version. */
 const namesHeirs = ({ form }: Item, { will }: Policy): boolean =>
   form !== 'unplanned' && will !== null && will.executors.length > 0;
 
-/** A plan is kept for as long as a version would be, and with a retained version if it is its last or names its heirs. */
+/** A replaced plan is kept for 120 days, and with a retained version if it is its last or names its heirs. */
 export function mustKeepPlan(situation: Situation, item: Item, policy: Policy): boolean {
   const version = item.versions.findLast(({ at }) => at <= policy.at)!;
-  if (version.isLost || !mustBeKept(situation, item, version)) return false;
+  if (version.isLost || !mustBeKept(version)) return false;
   const next = item.policies.find(({ at }) => at > policy.at);
   if (next === undefined || namesHeirs(item, policy) || item.versions.some((each) => each.policy === next)) return true;
   return situation.now < dateOf(situation, next.at, 'earliest') + RETENTION;
