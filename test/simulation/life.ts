@@ -162,8 +162,7 @@ export class Life {
     const onLeftBehind = (count: number, manifestIds: readonly string[]): void => {
       // A guardian that was away may still list a version that the others have rightly erased.
       const isSpent = (version: RealVersion): boolean =>
-        manifestIds.includes(version.manifestId) &&
-        !mustBeKept(version);
+        manifestIds.includes(version.manifestId) && !mustBeKept(version);
       const planted = this.planted.filter(({ manifestId, isDamaged }) => isDamaged && manifestIds.includes(manifestId));
       const lost =
         planted.length + this.versions.filter((each) => each.isLost || isSpent(each)).length + this.unevenVersions;

@@ -4,7 +4,19 @@ import * as the from './commands/index.js';
 import { burn, drop, restartWaits, save } from './fire-steps.js';
 import { concludeClaims } from './random-life.js';
 import type { Script } from './run-life.js';
-import { enrol, enrolWill, inherit, on, opened, QUORUM, replace, script, type Step, terms, wait } from './script-steps.js';
+import {
+  enrol,
+  enrolWill,
+  inherit,
+  on,
+  opened,
+  QUORUM,
+  replace,
+  script,
+  type Step,
+  terms,
+  wait,
+} from './script-steps.js';
 import { Copies } from './world/copies.js';
 
 const steal = on('Ada', the.stealDevice);

@@ -107,9 +107,7 @@ async function heirsInherit(history: History, isSettled: boolean): Promise<void>
   const { truth, world, judge } = history;
   await correctReports(history);
   await judge.requireKept();
-  const bequests = truth.herItems.flatMap((item) =>
-    dueOf(truth.lastChoice(item)).map((heir) => ({ item, heir })),
-  );
+  const bequests = truth.herItems.flatMap((item) => dueOf(truth.lastChoice(item)).map((heir) => ({ item, heir })));
   const dateOf = (key: string): number => {
     const reports = truth.reportsUnder().filter((each) => each.key === key && each.claim.diedAt === undefined);
     return Math.min(truth.diedAt!, ...reports.map(({ since }) => since));

@@ -1,7 +1,17 @@
 // Everything that can happen in a history, and where histories start.
 import { attend, correctReports, overrideForHeirs, report, reviewReports } from './guardians.js';
 import type { History } from './history.js';
-import { type Change, type Claim, type Ending, type Heir, HOUR, type Name, type Person, type Signer } from './world.js';
+import {
+  type Change,
+  type Claim,
+  type Ending,
+  type Heir,
+  HER_NAMES,
+  HOUR,
+  type Name,
+  type Person,
+  type Signer,
+} from './world.js';
 
 /** Returns what happens, or null if the event is impossible or would only repeat itself. */
 type Event = (history: History) => Step | null | Promise<Step | null>;
@@ -105,6 +115,17 @@ const underOtherName =
       history.override(await step(history), 'phone', history.beforeDivorce),
     );
 
+/** Guardians ask whether an item's last renewal or deletion was the visitor's own. */
+const erases =
+  (person: Person, names: readonly Name[]): Event =>
+  ({ truth, world, isAlive }) =>
+    when(person !== 'Ada' || isAlive, async () => {
+      let isErased = false;
+      for (const item of truth.enrolledByHer.filter((each) => truth.closerOf(each) === person))
+        isErased = (await world.erase(item, names)) || isErased;
+      return isErased;
+    });
+
 const OWNER: Record<string, Event> = {
   'she names Dina': changes('Ada', 'wallet', { kind: 'conditions', heir: 'Dina' }),
   'she names Cara': changes('Ada', 'wallet', { kind: 'conditions', heir: 'Cara' }),
@@ -129,6 +150,7 @@ const OWNER: Record<string, Event> = {
       history.save(signerOf('Ada', 'tablet'), 'savings', 'Cara', 'present'),
     ),
   'she vetoes': vetoes('Ada'),
+  'she has guardians erase what she closed': erases('Ada', HER_NAMES),
   'she recovers': recovers(true),
   'she recovers without renewing': recovers(false),
   'she takes over her will': (history) =>
@@ -172,6 +194,7 @@ const THIEF: Record<string, Event> = {
   'he deletes her will': changes('Thief', 'will', { kind: 'deletion' }),
   'he checks in': changes('Thief', 'wallet', { kind: 'check-in' }),
   'he vetoes': vetoes('Thief'),
+  'he has guardians erase what he closed, with his own passport': erases('Thief', ['Alias']),
 };
 
 const REPORTS: Record<string, Event> = {

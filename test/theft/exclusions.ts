@@ -11,6 +11,7 @@ const WITH_VERSION = 'It is part of each enrolment and renewal.';
 const WITH_RELEASE = 'It is part of each recovery on nodes, and of the probe for what a guardian would release.';
 const READ_ONLY = 'It is a request or a response that no node stores.';
 const REHEARSAL = 'A rehearsal releases nothing and changes no item.';
+const ONLY_ASKS = 'It only gives guardians a task, and is a sign of life like a check-in.';
 const ONLY_DELAYS = 'It can only delay a claim by a bounded time, which the simulation checks.';
 
 /** By statement type: one entry for each person who could sign it, or one for the guardians. */
@@ -93,6 +94,13 @@ export const STATEMENTS: Record<string, Readonly<Record<string, Coverage>>> = {
     owner: ['she deletes her wallet', 'she deletes her will'],
     thief: ['he deletes her wallet', 'he deletes her will'],
     others: NO_KEY,
+  },
+  'erasure-request': { owner: ONLY_ASKS, thief: ONLY_ASKS, others: NO_KEY },
+  erasure: {
+    guardians: [
+      'she has guardians erase what she closed',
+      'he has guardians erase what he closed, with his own passport',
+    ],
   },
   'check-in': { owner: 'Like each of her changes, it is a sign of life.', thief: ['he checks in'], others: NO_KEY },
   veto: {

@@ -145,6 +145,9 @@ export interface World {
   /** Revokes a claim's override, or moves its date later. */
   revoke(claim: Claim, key: string, since?: number): Result;
 
+  /** Guardians meet a person with some names, and sign to erase an item's closed versions. @returns false if nodes refuse */
+  erase(item: string, names: readonly Name[]): Result<boolean>;
+
   replaceGuardians(): Result;
   /** One guardian restores the share file that it saved last. */
   restoreGuardian(): Result;

@@ -50,7 +50,7 @@ export const LIMITS = Object.freeze({
    * Time until a looser inheritance policy, or the deletion of a backup with an inheritance path, applies, in seconds.
    */
   looserInheritanceSeconds: 30 * DAY,
-  /** Retention of a replaced or deleted version, and of a replaced plan that names no heir, in seconds. */
+  /** Retention of a replaced plan that names no heir and that no stored version needs, in seconds. */
   withdrawnSeconds: 120 * DAY,
   /** Minimum waiting period on an inheritance path with a phrase, in seconds. Trial federations are exempt. */
   shortestWaitingSeconds: 7 * DAY,

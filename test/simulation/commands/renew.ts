@@ -37,7 +37,10 @@ export const undoDeletion = command({
   weight: 16,
   args: TERMS,
   targets: (life) =>
-    heldItems(life).filter((item) => deletedAt(item) !== null && mustBeKept(newestOf(item)) && !newestOf(item).isLost && canRenew(life, item)),
+    heldItems(life).filter(
+      (item) =>
+        deletedAt(item) !== null && mustBeKept(newestOf(item)) && !newestOf(item).isLost && canRenew(life, item),
+    ),
   run: (life, item, terms) => enrolVersion(life, item, terms, hasWill(item)),
 });
 

@@ -2,22 +2,14 @@
 import type { Life } from '../life.js';
 import { quorumAt } from '../oracle/quorums.js';
 import { standingApprovals } from '../oracle/release.js';
-import {
-  ClaimExpiryWorker,
-  ColumnCheckService,
-  Database,
-  ERASURE_GRACE_MS,
-  VersionColumnsService,
-} from '../world/product.js';
+import { ClaimExpiryWorker, ColumnCheckService, Database, VersionColumnsService } from '../world/product.js';
 
 /** Call it before time passes too, since the scrub would correct them. */
 export async function checkVersionColumns(life: Life): Promise<void> {
   if (!life.isQuiet) return;
   for (const guardian of life.federation.up)
     for (const { name, backupId } of life.items) {
-      const stale = await guardian
-        .get(VersionColumnsService)
-        .findStale(guardian.get(Database), backupId, Date.now() + ERASURE_GRACE_MS);
+      const stale = await guardian.get(VersionColumnsService).findStale(guardian.get(Database), backupId);
       if (stale.size > 0) life.fail('columns', `${guardian.name} has stale columns for ${name}`);
     }
 }

@@ -30,9 +30,7 @@ export const { StatementStoreService } = await load('modules/statements/statemen
 export const { ClaimExpiryWorker } = await load('modules/claims/retention/claim-expiry.worker');
 export const { Keystore } = await load('platform/keystore/keystore');
 export const { ColumnCheckService } = await load('modules/repair/column-check.service');
-export const { ERASURE_GRACE_MS, VersionColumnsService } = await load(
-  'modules/backups/storage/version-columns.service',
-);
+export const { VersionColumnsService } = await load('modules/backups/storage/version-columns.service');
 export const { SettingsRepository } = await load('platform/settings/settings.repository');
 export const { StorageClient } = await load('modules/share-files/copies/storage.client');
 // The package's index loads only under Jest.

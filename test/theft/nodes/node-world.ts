@@ -115,6 +115,7 @@ export class NodeWorld implements World {
   form: World['form'] = (...args) => this.#operators.form(...args);
   override: World['override'] = (...args) => this.#operators.override(...args);
   revoke: World['revoke'] = (...args) => this.#operators.revoke(...args);
+  erase: World['erase'] = (...args) => this.#operators.erase(...args);
 
   /** In two reshares, so that a founder and newcomers serve together in between. */
   async replaceGuardians(): Promise<void> {

@@ -1,10 +1,11 @@
 // The guardians' operators, at the admin API.
 import { type CaseView, heirsAtDate, type KeyHistory } from '@wardkeep/operator';
 import type { StatementId } from '@wardkeep/protocol/internal';
+import { passMinutes } from '../../simulation/commands/fire.js';
 import type { Federation } from '../../simulation/world/federation.js';
 import { type Guardian, OperatorError } from '../../simulation/world/guardian.js';
 import { sleep } from '../../simulation/world/virtual-time.js';
-import type { Claim, Effect, Form, Person, Task } from '../world.js';
+import type { Claim, Effect, Form, Name, Person, Task } from '../world.js';
 import { type Devices, identityOf } from './devices.js';
 
 /** Long enough for a statement to be logged, pushed and acted on. */
@@ -128,6 +129,24 @@ export class Operators {
     for (const backupId of new Set([...backups, ...wills].map((each) => each.backupId)))
       isSigned = (await this.#postAll(claim, 'override', { ...body, backupId }, expected)) || isSigned;
     return isSigned;
+  }
+
+  /** These guardians keep no copies, so only deleted items go. */
+  async erase(item: string, names: readonly Name[]): Promise<boolean> {
+    const backupId = this.devices.backupIds.get(item);
+    for (const guardian of this.federation.up.slice(1)) {
+      const [closed] = (await guardian.operate('GET', `/erasures?backupId=${backupId}`)).items;
+      if (closed === undefined) return false;
+      const body = { backupId, closedBy: closed.closedBy.id, identities: names.map(identityOf) };
+      try {
+        await guardian.operate('POST', '/erasures', body);
+      } catch (error) {
+        if (error instanceof OperatorError && error.code === 'NOT_ERASABLE') return false;
+        throw error;
+      }
+    }
+    await passMinutes(2);
+    return true;
   }
 
   async revoke(claim: Claim, key: string, since?: number): Promise<void> {

@@ -87,26 +87,25 @@ export class Node {
       if (claim.hasExpired && !rules.isFinalClaimStatus(claim.stored.status))
         claim.stored = { ...claim.stored, status: 'expired' };
     }
-    for (const item of this.items) {
-      const { record } = item;
-      if (record.versions.length + record.deletions.length < 2) continue;
-      const due = record.versions.filter((version) => rules.isReached(rules.erasureDueAt(record, version), this.now));
-      const erased = due.filter((version) =>
-        rules.keptTogether(record, version).every(({ manifestId }) => !this.#isKept(item, item.names.get(manifestId)!)),
-      );
-      record.versions = record.versions.filter((version) => !erased.includes(version));
-      if (erased.length > 0) this.touch();
-    }
   }
 
-  #isKept(item: StoredItem, name: Name): boolean {
-    if (this.dated.length > 0 && this.stateOf(item, 'recovery', name).isKeptByOverride()) return true;
-    return [...this.claims.values()].some(
-      (claim) =>
-        claim.claim.names.includes(name) &&
-        claim.stored.expiresAt > this.now &&
-        rules.isKeptByClaim(claim, this.settle(claim).state, this.now),
-    );
+  /** Guardians sign for an item's closed versions under some names, and every successor is in their copies. */
+  erase(item: StoredItem, names: readonly Name[]): boolean {
+    const { record } = item;
+    const nameOf = ({ manifestId }: rules.VersionRecord): Name => item.names.get(manifestId)!;
+    const retained = [...new Set(record.versions.map(nameOf))];
+    const views = retained.map((name) => this.stateOf(item, 'recovery', name).record);
+    const claims = [...this.claims.values()].filter(({ claim }) => claim.names.some((name) => retained.includes(name)));
+    if (views.some(rules.isInDoubt) || claims.some((claim) => this.isLive(claim))) return false;
+    const whole = { ...record, overrides: views.flatMap(({ overrides }) => overrides) };
+    const staying: rules.VersionRecord[] = [];
+    for (const version of record.versions) {
+      const isWanted = names.includes(nameOf(version)) && rules.closedAt(record, version) !== null;
+      if (!isWanted || rules.isEvidence(whole, version, staying)) staying.push(version);
+    }
+    record.versions = staying;
+    this.touch();
+    return staying.length < whole.versions.length;
   }
 
   /** Whether the node refuses a key's change of an item, which may give it a name. */

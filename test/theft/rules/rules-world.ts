@@ -1,7 +1,7 @@
 // The world of the pure rules: one guardian's unsigned records, and a device that behaves as the client does.
 import * as rules from '@wardkeep/protocol/internal';
 import type { InWorld } from '../search.js';
-import type { Change, Claim, Ending, Heir, Recovery, Signer, Version, World } from '../world.js';
+import type { Change, Claim, Ending, Heir, Name, Recovery, Signer, Version, World } from '../world.js';
 import { formOf, listTasks, override } from './cases.js';
 import { editedPaths } from './edits.js';
 import { Node } from './node.js';
@@ -170,6 +170,11 @@ class RulesWorld implements World {
   revoke(claim: Claim, key: string, since?: number): void {
     this.#stored(claim).revoke(key, since, this.#step());
     this.#node.deriveOverrides();
+  }
+
+  erase(id: string, names: readonly Name[]): boolean {
+    const item = this.#node.findItem(id);
+    return item !== undefined && this.#node.erase(item, names);
   }
 
   #newcomersItems = (): StoredItem[] => this.#node.items.flatMap((item) => item.copyForNewcomer() ?? []);

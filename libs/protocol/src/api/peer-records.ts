@@ -71,8 +71,6 @@ const recordReport = z.object({
   ownerKey: signingKeyField.nullable(),
   /** When a claim ended permanently; null while it is live. Absent if the guardian cannot tell, and for a backup. */
   closedAt: timestampField.nullable().optional(),
-  /** The versions of a backup that the guardian has erased. */
-  erased: z.array(statementIdField).optional(),
   /** Key changes and signs of life on the other items of a backup's owner. */
   history: ownerHistory.optional(),
   entries: z.array(recordEntry),

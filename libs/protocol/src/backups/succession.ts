@@ -36,10 +36,10 @@ export function isCommittedNowhere(manifestId: string, holdings: Holdings, size:
   );
 }
 
-/** Whether a replaced version may be erased: t guardians hold one and the same later version. */
-export function isSuccessorHeld(successors: readonly string[], holdings: Holdings, size: FederationSize): boolean {
-  return successors.some((id) =>
-    size.hasRecoverQuorum([...holdings].flatMap(([index, { intact }]) => (intact.includes(id) ? [index] : []))),
+/** Whether t guardians hold the version that is to remain when its predecessors are erased. */
+export function isSuccessorHeld(manifestId: string, holdings: Holdings, size: FederationSize): boolean {
+  return size.hasRecoverQuorum(
+    [...holdings].flatMap(([index, { intact }]) => (intact.includes(manifestId) ? [index] : [])),
   );
 }
 

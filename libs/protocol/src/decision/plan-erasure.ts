@@ -6,12 +6,12 @@ import type { ItemRecord, PolicyAct } from './owner/records.js';
 import { enrolledPolicyId, policiesInEffect, type StandingPolicy } from './owner/standing-policies.js';
 import type { VersionState } from './owner/versions.js';
 
-/** A replaced plan is retained as long as a replaced version, whether its successor is looser or not. */
+/** A replaced plan is retained equally long, whether its successor is looser or not. */
 const RETENTION = { seconds: LIMITS.withdrawnSeconds, isLooser: () => true };
 
 /**
  * A plan may be erased once a later policy has stood for a whole retention, unless a version still needs the plan (promise 6).
- * Until then an override can bring the plan back. Claims and overrides keep plans as they keep versions.
+ * Until then an override can bring the plan back. Claims and disputes keep plans as they keep versions.
  *
  * @returns the ids of the plans' policies
  */

@@ -12,8 +12,6 @@ export interface HistoryReport {
   readonly ownerKey: string | null;
   /** Time at which the claim ended permanently; null while it is live; undefined if the guardian abstains. */
   readonly closedAt?: number | null | undefined;
-  /** Manifest ids of the versions that the guardian has erased. */
-  readonly erased?: readonly string[] | undefined;
   readonly history?: OwnerHistory | undefined;
   readonly entries: readonly RecordEntry[];
 }
@@ -53,8 +51,6 @@ export interface MergedHistory {
   readonly ownerKey: string | null;
   /** Every owner key that some witness names. */
   readonly reportedKeys: readonly string[];
-  /** Manifest ids of the versions that t witnesses have erased. */
-  readonly erased: readonly string[];
   /** The history of the owner's other items, according to t witnesses. */
   readonly history?: OwnerHistory;
   readonly claim: ReportedStatus;
@@ -80,12 +76,8 @@ export function mergeReports(reports: readonly HistoryReport[], size: Federation
       found.listed.set(report, entry);
     }
   const entries = [...byText].map(([text, { from, listed }]) => ({ text, from, ...mergeEntry(listed, size, now) }));
-  const tombstones = witnesses.map(({ index, erased }) => ({ index, ids: new Set(erased) }));
-  const erased = [...new Set(tombstones.flatMap(({ ids }) => [...ids]))].filter((id) =>
-    size.hasRecoverQuorum(tombstones.filter(({ ids }) => ids.has(id)).map(({ index }) => index)),
-  );
   const history = unlessEmpty(corroboratedHistory(witnesses, size));
-  return { ownerKey: agreed ?? null, reportedKeys, erased, claim: statusOf(witnesses, size, now), entries, ...history };
+  return { ownerKey: agreed ?? null, reportedKeys, claim: statusOf(witnesses, size, now), entries, ...history };
 }
 
 function mergeEntry(

@@ -1,15 +1,14 @@
 import { Injectable } from '@nestjs/common';
-import { earliest, statementOf, mayLackStatements, memoryOf } from '@wardkeep/protocol/internal';
+import { earliest, statementOf } from '@wardkeep/protocol/internal';
 import { Database, type Tx } from '../../platform/database/index.js';
 import { Keystore } from '../../platform/keystore/keystore.js';
 import type { PlanKeyRow } from '../backups/policies/plan-key.repository.js';
 import { PlanKeyService } from '../backups/policies/plan-key.service.js';
-import { RetirementService } from '../backups/retention/retirement.service.js';
 import { isLive } from '../backups/storage/backup-rows.js';
 import { BackupRepository, type VersionRow } from '../backups/storage/backup.repository.js';
 import { findCommitFacts, isStagedAsCommitted } from '../backups/storage/commit-facts.js';
 import { OwnerHistoryRepository } from '../backups/storage/owner-history.repository.js';
-import { VersionColumnsService, ERASURE_GRACE_MS } from '../backups/storage/version-columns.service.js';
+import { VersionColumnsService } from '../backups/storage/version-columns.service.js';
 import { FederationService } from '../membership/federation.service.js';
 import { StatementRepository } from '../statements/statement.repository.js';
 import { BackupEntryService } from './backup-entry.service.js';
@@ -48,7 +47,6 @@ export class BackupRecordService {
     private readonly statements: StatementRepository,
     private readonly planKeys: PlanKeyService,
     private readonly columns: VersionColumnsService,
-    private readonly retirement: RetirementService,
     private readonly backupEntries: BackupEntryService,
     private readonly histories: OwnerHistoryRepository,
   ) {}
@@ -68,9 +66,8 @@ export class BackupRecordService {
     const rest = await this.backupEntries.save(tx, record, newest, versions, now);
     if (record.history !== undefined) await this.histories.add(tx, backupId, record.history);
     const lacksPolicy = await this.#deriveVersions(tx, backupId, versions);
-    await this.columns.refresh(tx, backupId, now + ERASURE_GRACE_MS);
+    await this.columns.refresh(tx, backupId);
     await this.#keepPlanKeys(tx, record, isNew);
-    await this.#followErasures(tx, record, now);
     const isDisputed = record.ownerKey === null && record.reportedKeys.some((key) => key !== newest.owner_key);
     const isLocked = lacksPolicy || (isNew && isDisputed);
     return { isLocked, isSettled: !isLocked && record.ownerKey !== null && record.isDated, record, rest };
@@ -98,7 +95,7 @@ export class BackupRecordService {
 
   /**
    * Stores plan keys, except for plans that this node has erased or does not have. A new record takes the erased ones
-   * too, because a restored node erases all plans with its outdated version, and a repair brings the backup back.
+   * too, because a node erases all plans with its last version, and a repair can bring it a later one.
    */
   async #keepPlanKeys(tx: Tx, { subject, planKeys }: BackupRecord, isNew = false): Promise<void> {
     if (planKeys.length === 0) return;
@@ -108,19 +105,6 @@ export class BackupRecordService {
       if (policy !== null && (isNew || policy.attachments !== null || inForce.includes(key.policy_id)))
         await this.planKeys.store(tx, key);
     }
-  }
-
-  /**
-   * Erases versions that are scheduled for erasure here and already gone from t other guardians, so that a returning
-   * node cannot serve them to a new claim. During a reshare they wait for their date, because they may have been dealt.
-   */
-  async #followErasures(tx: Tx, { subject, erased }: CheckedRecord, now: number): Promise<void> {
-    const membership = await this.federation.current();
-    if (erased.length === 0 || membership.agreed !== null || this.federation.lacksParts) return;
-    if (mayLackStatements(memoryOf(membership))) return;
-    for (const row of await this.backups.listVersions(tx, subject.id))
-      if (isLive(row) && row.delete_at !== null && erased.includes(row.manifest_id))
-        await this.retirement.erase(tx, row, now);
   }
 
   /** Gives each version its commit's status and time. True if the newest lacks its own policy. */

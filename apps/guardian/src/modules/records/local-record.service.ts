@@ -4,12 +4,10 @@ import {
   type RecordReport,
   type RecordSubject,
   signingKeyField,
-  statementIdField,
   unlessEmpty,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database, type Reads } from '../../platform/database/index.js';
-import { isLive } from '../backups/storage/backup-rows.js';
 import { BackupRepository } from '../backups/storage/backup.repository.js';
 import { PendingRecordService } from '../backups/storage/pending-record.service.js';
 import { ClaimRepository } from '../claims/claim.repository.js';
@@ -40,14 +38,11 @@ export class LocalRecordService {
    */
   async stateOf(subject: RecordSubject, shared: Reads = this.db): Promise<Omit<RecordReport, 'entries'>> {
     if (subject.kind === 'backup') {
-      const versions = (await this.backups.listVersions(this.db, subject.id)).filter(
-        (row) => row.committed_at !== null,
-      );
-      const erased = versions.filter((row) => !isLive(row)).map((row) => statementIdField.parse(row.manifest_id));
-      const [newest] = versions;
-      if (newest === undefined) return { ownerKey: null, erased };
+      const versions = await this.backups.listVersions(this.db, subject.id);
+      const newest = versions.find((row) => row.committed_at !== null);
+      if (newest === undefined) return { ownerKey: null };
       const history = unlessEmpty(await this.owners.getHistory(shared, newest));
-      return { ownerKey: signingKeyField.parse(newest.owner_key), erased, ...history };
+      return { ownerKey: signingKeyField.parse(newest.owner_key), ...history };
     }
     const claim = await this.claims.find(this.db, subject.id);
     const abstains = this.federation.lacksParts || (await this.pending.findLocked(this.db, [subject])).size > 0;

@@ -78,7 +78,7 @@ export class WillOwnerKeyHandler implements StatementHandler<'will-owner-key'> {
     if (takenBy !== null) return;
     if (!(await this.backups.replaceOwner(tx, backupId, row.owner_key, newOwnerKey)))
       throw new Error('owner key changed during the transaction');
-    await this.columns.refresh(tx, backupId, context.receivedAt);
+    await this.columns.refresh(tx, backupId);
     await this.quotas.inherit(tx, row.owner_key, newOwnerKey);
     await this.settlement.settle(tx, claimId);
   }

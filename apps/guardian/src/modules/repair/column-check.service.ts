@@ -3,7 +3,7 @@ import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';
 import { LOG, type Log } from '../../platform/logging/logger.js';
 import { BackupRepository } from '../backups/storage/backup.repository.js';
-import { ERASURE_GRACE_MS, VersionColumnsService } from '../backups/storage/version-columns.service.js';
+import { VersionColumnsService } from '../backups/storage/version-columns.service.js';
 import { ClaimRepository } from '../claims/claim.repository.js';
 import { ClaimSettlementService } from '../claims/status/claim-settlement.service.js';
 
@@ -24,9 +24,8 @@ export class ColumnCheckService {
   checkBackup(manifestId: string): Promise<boolean> {
     return this.#check({ manifestId }, async () => {
       const backupId = (await this.backups.find(this.db, manifestId))?.backup_id ?? '';
-      const earliest = this.clock.now() + ERASURE_GRACE_MS;
-      if ((await this.columns.findStale(this.db, backupId, earliest)).size === 0) return false;
-      await this.db.write((tx) => this.columns.refresh(tx, backupId, earliest));
+      if ((await this.columns.findStale(this.db, backupId)).size === 0) return false;
+      await this.db.write((tx) => this.columns.refresh(tx, backupId));
       return true;
     });
   }

@@ -1,7 +1,6 @@
 /** The state of the owners under one identity (docs/protocol/owner.md). Times are milliseconds since 1970. */
 import { earliest, latest } from '../../times.js';
 import { keyChainsOf, keyChangesOf, takeOversOf, type KeyChain } from './key-chain.js';
-import { isKeptByOverride } from '../theft/dispute.js';
 import { clearedAt, isSuspect, standingOverrides, type KeyOverride } from '../theft/overrides.js';
 import { asSeenBy, type Viewer } from '../theft/reach.js';
 import { joinHistories, type OwnerHistory } from './owner-history.js';
@@ -19,8 +18,6 @@ export interface ItemState {
   readonly versions: readonly VersionState[];
   /** Selects the statements that count for this item and that no permission has voided. */
   filterEffective<Act extends OwnerAct>(acts: readonly Act[]): readonly Act[];
-  /** Whether nothing of it may be erased, because of an override. */
-  isKeptByOverride(): boolean;
   /** The times of the owner's signs of life, on any of her items, oldest first. */
   signsOfLife(): readonly number[];
   /** Her last sign of life before a claim opened. It can shorten the wait, so it must not have been suspect since then. */
@@ -69,7 +66,6 @@ function itemStateOf(record: SeenItem, chain: SeenChain, now: number): ItemState
     firstEnrolledAt: firstCommitAfter(record, 0),
     versions: versionsOf(record, now),
     filterEffective,
-    isKeptByOverride: () => isKeptByOverride(record, chain.items, now),
     history: (named) => historyOf(record, chain, named, now),
     signsOfLife: () =>
       getSigns()

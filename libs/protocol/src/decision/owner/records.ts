@@ -15,6 +15,8 @@ import type { OwnerHistory } from './owner-history.js';
 
 /** A statement of an owner about one item. Guardians accepted it between `notBefore` and `receivedAt`. */
 export interface OwnerAct {
+  /** The statement's id; absent if the act is only reported or derived. */
+  readonly id?: string;
   readonly backupId: string;
   /** The owner key that signed it, or that a take-over installs. */
   readonly by: string;
@@ -43,8 +45,6 @@ export interface TakeOverAct extends OwnerAct {
   readonly manifestId: string;
   /** True for a will. */
   readonly isUnopened?: boolean;
-  /** The statement's id. */
-  readonly id?: string;
 }
 
 /** A committed version that this node holds. */
@@ -74,7 +74,7 @@ export interface ItemRecord {
   readonly policies: readonly PolicyAct[];
   readonly deletions: readonly OwnerAct[];
   readonly takeOvers: readonly TakeOverAct[];
-  /** Check-ins, and vetoes of any claim. They count here only as signs of life, which no recovery depends on. */
+  /** Check-ins, requests to erase, and vetoes of any claim. They count here only as signs of life, which no recovery depends on. */
   readonly otherActs: readonly OwnerAct[];
   /** The reported history of the owner's other items, which this node may never have had. */
   readonly history?: OwnerHistory | undefined;

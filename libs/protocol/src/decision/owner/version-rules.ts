@@ -1,4 +1,4 @@
-/** The life cycle of backup versions on one node: numbering, statuses and retention (docs/protocol/backups.md). */
+/** The life cycle of backup versions on one node: numbering, statuses and deletion (docs/protocol/backups.md). */
 import { LIMITS } from '../../limits.js';
 import type { ManifestHeader } from '../../statements/backups.js';
 import type { PerPath } from '../../statements/fields.js';
@@ -89,28 +89,17 @@ const latestOf = (known: readonly Pick<NumberedPolicy, 'number'>[]): number =>
 type WithPaths = Pick<ManifestHeader, 'paths'>;
 
 /**
- * Returns the time at which a replaced or deleted version may be erased. Until then the owner can contest the
- * change (promise 6).
+ * A version frees its slot and its quota a week after it was replaced or deleted. Otherwise the owner could change
+ * a backup only a few times (promise 8).
  *
- * @param receivedAt - when this node accepted the commit or deletion, in milliseconds since 1970
- * @param _version - ignored: every version has the same retention
+ * @returns the latest time of closing of the versions that have done so, for a database query
  */
-export function retirementDueAt(receivedAt: number, _version?: WithPaths): number {
-  return addSeconds(receivedAt, LIMITS.withdrawnSeconds);
-}
-
-/**
- * A version frees its slot and its quota a week after it was replaced or deleted. Otherwise its retention would let the
- * owner change a backup only a few times in four months (promise 8).
- *
- * @returns the latest {@link retirementDueAt} of the versions that have done so, for a database query
- */
-export const freedSlotCutoff = (now: number): number => retirementDueAt(addSeconds(now, -LIMITS.ownerChangeSeconds));
+export const freedSlotCutoff = (now: number): number => addSeconds(now, -LIMITS.ownerChangeSeconds);
 
 /**
  * Whether a version counts towards `LIMITS.versionsPerBackup`: until a week after it was replaced or deleted.
  *
- * @param deleteAt - from {@link retirementDueAt}; null if the version is neither replaced nor deleted
+ * @param deleteAt - when the version was closed; null if the version is neither replaced nor deleted
  * @param _version - ignored: the rule is the same for every version
  * @param now - milliseconds since 1970
  */
@@ -136,7 +125,7 @@ interface DeletionFacts {
 
 /**
  * Whether a deletion denies a claim a version. The deletion takes effect after 7 days, or 30 with an inheritance path,
- * except against a claim that was already blocking it. The version is kept longer, so that guardians can override a stolen
+ * except against a claim that was already blocking it. The version is kept, so that guardians can override a stolen
  * owner key (promises 6 and 7).
  */
 export function isDeletionEffective({ deletedAt, claimedSince, now }: DeletionFacts, { paths }: WithPaths): boolean {

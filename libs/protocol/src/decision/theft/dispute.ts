@@ -2,10 +2,8 @@
  * An item is disputed if a report covers its version or its conditions. Guardians cannot tell which of the key's acts were
  * hers, because the date can be too early, so nobody inherits until she or q guardians have said. Times are milliseconds since 1970.
  */
-import { LIMITS } from '../../limits.js';
-import { addSeconds, earliest, isReached, latest } from '../../times.js';
+import { earliest, isReached, latest } from '../../times.js';
 import { looserForHeirs } from '../conditions/heirs-terms.js';
-import { takeOversOf } from '../owner/key-chain.js';
 import { isVoid, madeAt, type OwnerAct, type PolicyAct, type SeenItem } from '../owner/records.js';
 import { acceptedBy, enrolledPolicyId, isCovered, policiesInEffect } from '../owner/standing-policies.js';
 import type { VersionState } from '../owner/versions.js';
@@ -121,31 +119,7 @@ export function findDisputeEnd(item: SeenItem): number | null {
 export const isDoubted = (item: SeenItem, { by, notBefore }: Pick<OwnerAct, 'by' | 'notBefore'>): boolean =>
   isSuspect(item, by, notBefore) || voidFrom(item, by, notBefore) !== null;
 
-/** Whether an item is disputed or held by an overridden key, or was within the time that a claim lasts. */
-function isInDoubt(item: SeenItem, now: number): boolean {
-  const isRecent = (time: number | null): boolean =>
-    time !== null && now < addSeconds(time, LIMITS.claimLifetimeSeconds);
-  const lostAt = (key: string): number | null =>
-    latest(...takeOversOf(item).flatMap(({ by, receivedAt }) => (by === key ? [] : receivedAt)));
-  const holds = [...item.reports, ...item.overrides]
-    .filter((each) => isStanding(each) || isRecent(each.endedAt))
-    .some(({ ownerKey }) => ownerKey === item.ownerKey || isRecent(lostAt(ownerKey)));
-  return holds || unsettledPolicies(item).length > 0 || isRecent(latest(findDisputeEnd(item), findUnblockedAt(item)));
-}
-
-/**
- * Nothing is erased of an item that is in doubt (promise 6). Later guardians learn of a report only with an item that it
- * lists, so such an item is also kept while the report matters to one that it does not list.
- *
- * @param owned - all the owner's items
- */
-export function isKeptByOverride(item: SeenItem, owned: readonly SeenItem[], now: number): boolean {
-  const isCarriedFor = (other: SeenItem): boolean =>
-    item.overrides.some(
-      (each) =>
-        isStanding(each) &&
-        other.reports.includes(each) &&
-        !other.overrides.some((own) => isStanding(own) && covers(own, each.ownerKey, (each.since ?? 0) + 1)),
-    );
-  return owned.some((each) => (each === item || isCarriedFor(each)) && isInDoubt(each, now));
-}
+/** Whether an item is disputed, or held by a key that guardians have overridden. Nothing of it is erased then (promise 6). */
+export const isInDoubt = (item: SeenItem): boolean =>
+  [...item.reports, ...item.overrides].some((each) => isStanding(each) && each.ownerKey === item.ownerKey) ||
+  unsettledPolicies(item).length > 0;

@@ -89,6 +89,7 @@ export class CheckUpService {
       this.claims.findOverridden(rows),
     ]);
     const deleted = await this.listDeleted(rows);
+    const closed = await this.claims.findClosed(rows);
     const recovered = await this.claims.findRecovered(
       rows,
       policiesOf ? { backupId: policiesOf.backupId, kemKey } : null,
@@ -107,6 +108,7 @@ export class CheckUpService {
       ...(withNames && { names: await this.claims.findNames(rows, lost) }),
       ...(overridden.length > 0 && { overridden }),
       ...(deleted.length > 0 && { deleted }),
+      ...(closed.length > 0 && { closed }),
       ...(recovered.length > 0 && { recovered }),
       ...(standing.size > 0 && { voidPolicies }),
     };

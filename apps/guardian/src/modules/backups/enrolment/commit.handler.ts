@@ -109,9 +109,9 @@ export class CommitHandler implements StatementHandler<'commit'> {
     for (const { manifest_id: id, status } of older) {
       if (status === 'staged') await this.retirement.retire(tx, id, 'staged', 'superseded', receivedAt);
     }
-    // Erasure is delayed. Otherwise a stolen owner key could destroy the backup by committing another over it.
+    // Older versions are only closed. Otherwise a stolen owner key could destroy the backup by committing another over it.
     if (older.some(({ status }) => status === 'committed' || status === 'quarantined')) {
-      await this.columns.refresh(tx, backupId, receivedAt);
+      await this.columns.refresh(tx, backupId);
     } else if (own.backup_version > 1) {
       // Scans skipped the record while this node held no version, so it may lack earlier policies and owner keys.
       await this.pending.add(tx, { kind: 'backup', id: backupId }, commitId);

@@ -11,6 +11,9 @@ export type OwnerTakeOver = CheckUpResponse['takeOvers'][number];
 /** A backup on which guardians have overridden the key that holds it. */
 export type OverriddenItem = NonNullable<CheckUpResponse['overridden']>[number];
 
+/** A backup's closed versions, and how far their erasure has got. */
+export type ClosedBackup = NonNullable<CheckUpResponse['closed']>[number];
+
 /** A report to the guardians that the owner has died. */
 export type OwnerDeath = CheckUpResponse['deaths'][number];
 
@@ -35,6 +38,8 @@ interface ClaimSource {
   findOn(rows: readonly BackupRow[]): Promise<OwnerClaims>;
   /** Includes overrides whose delay is running, or whose claim has ended. */
   findOverridden(rows: readonly BackupRow[]): Promise<OverriddenItem[]>;
+  /** Those of these backups that have closed versions. */
+  findClosed(rows: readonly BackupRow[]): Promise<ClosedBackup[]>;
   /** The death notices that concern these backups. */
   findDeaths(rows: readonly BackupRow[]): Promise<OwnerDeath[]>;
   /** The backups that a key lost to a claim, each once. */
@@ -63,6 +68,10 @@ export class OwnerClaimsRegistry {
 
   async findOverridden(rows: readonly BackupRow[]): Promise<OverriddenItem[]> {
     return this.#sourceOf('findOverridden').findOverridden?.(rows) ?? [];
+  }
+
+  async findClosed(rows: readonly BackupRow[]): Promise<ClosedBackup[]> {
+    return this.#sourceOf('findClosed').findClosed?.(rows) ?? [];
   }
 
   async findDeaths(rows: readonly BackupRow[]): Promise<OwnerDeath[]> {

@@ -13,7 +13,9 @@ import { FederationService } from '../../membership/federation.service.js';
 import { OwnerRepository } from '../storage/owner.repository.js';
 import { OwnerRightsService } from './owner-rights.service.js';
 
-/** Verification and accounting shared by check-ins and deletions. */
+type OwnerType = 'check-in' | 'deletion' | 'erasure-request';
+
+/** Verification and accounting shared by check-ins, deletions and requests to erase. */
 @Injectable()
 export class OwnerStatementService {
   constructor(
@@ -25,7 +27,7 @@ export class OwnerStatementService {
   ) {}
 
   /** Charges the owner's quota without enforcing it: an owner must always be able to check in or delete. */
-  charge(tx: Tx, { text, body }: VerifiedStatement<'check-in' | 'deletion'>): Promise<void> {
+  charge(tx: Tx, { text, body }: VerifiedStatement<OwnerType>): Promise<void> {
     return this.owners.charge(tx, body.signer.key, text.length);
   }
 
@@ -35,8 +37,8 @@ export class OwnerStatementService {
    *
    * @throws ProtocolError as `verifyParsed`, CLOCK_SKEW, WRONG_EPOCH; ProblemError as `OwnerRightsService.getLive`.
    */
-  async verify<T extends 'check-in' | 'deletion'>(statement: ParsedStatement<T>) {
-    const { body }: ParsedStatement<'check-in' | 'deletion'> = statement;
+  async verify<T extends OwnerType>(statement: ParsedStatement<T>) {
+    const { body }: ParsedStatement<OwnerType> = statement;
     const now = this.clock.now();
     const [newest] = await this.rights.getLive(this.db, body.backupId, body.signer.key, now);
     if (body.issuedAt > now + LIMITS.clockSkewSeconds * 1000) {

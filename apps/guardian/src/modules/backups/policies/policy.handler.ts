@@ -96,7 +96,7 @@ export class PolicyHandler implements StatementHandler<'policy'> {
   async apply(tx: Tx, policy: VerifiedStatement<'policy'>): Promise<void> {
     const { text, body } = policy;
     await this.quotas.reserveForStatement(tx, body.signer.key, text.length);
-    await this.columns.refresh(tx, body.backupId, this.clock.now());
+    await this.columns.refresh(tx, body.backupId);
     if (body.plan !== null) await this.pending.addIfUnreadable(tx, { kind: 'backup', id: body.backupId }, policy);
   }
 

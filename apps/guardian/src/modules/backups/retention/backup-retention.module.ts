@@ -4,7 +4,8 @@ import { BackupStorageModule } from '../storage/backup-storage.module.js';
 import { DeletionHandler } from './deletion.handler.js';
 import { DroppedVersionService } from './dropped-version.service.js';
 import { DueVersionsRepository } from './due-versions.repository.js';
-import { DueVersionsService } from './due-versions.service.js';
+import { ErasureHandler } from './erasure.handler.js';
+import { ErasureRequestHandler } from './erasure-request.handler.js';
 import { HoldingsController } from './holdings.controller.js';
 import { HoldingsService } from './holdings.service.js';
 import { RenewalLostHandler } from './renewal-lost.handler.js';
@@ -12,13 +13,20 @@ import { RetirementService } from './retirement.service.js';
 import { RetirementWorker } from './retirement.worker.js';
 import { VersionDroppedHandler } from './version-dropped.handler.js';
 
-const EXPORTED = [DroppedVersionService, DueVersionsService, HoldingsService, RetirementService, RetirementWorker];
+const EXPORTED = [DroppedVersionService, DueVersionsRepository, HoldingsService, RetirementService, RetirementWorker];
 
-/** Schedules and performs the erasure of abandoned, superseded and deleted versions. */
+/** The end of versions: closing, dropping and erasing them. */
 @Module({
   imports: [BackupStorageModule, PoliciesModule],
   controllers: [HoldingsController],
-  providers: [...EXPORTED, DeletionHandler, DueVersionsRepository, RenewalLostHandler, VersionDroppedHandler],
+  providers: [
+    ...EXPORTED,
+    DeletionHandler,
+    ErasureHandler,
+    ErasureRequestHandler,
+    RenewalLostHandler,
+    VersionDroppedHandler,
+  ],
   exports: EXPORTED,
 })
 export class BackupRetentionModule {}

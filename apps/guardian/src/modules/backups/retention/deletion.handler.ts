@@ -3,7 +3,6 @@ import { type ParsedStatement, ProtocolError, type VerifiedStatement, isCoveredB
 import { Database, type Tx } from '../../../platform/database/index.js';
 import {
   type AcceptContext,
-  type ApplyContext,
   HandlesStatement,
   isFromPeer,
   type StatementHandler,
@@ -12,7 +11,7 @@ import { VersionColumnsService } from '../storage/version-columns.service.js';
 import { OwnerRightsService } from '../policies/owner-rights.service.js';
 import { OwnerStatementService } from '../policies/owner-statement.service.js';
 
-/** Handles an owner's deletion. Erasure is delayed, so that a stolen owner key cannot destroy the backup. */
+/** Handles an owner's deletion. It only closes the backup, so that a stolen owner key cannot destroy it. */
 @Injectable()
 @HandlesStatement({
   type: 'deletion',
@@ -50,8 +49,8 @@ export class DeletionHandler implements StatementHandler<'deletion'> {
     return verified;
   }
 
-  async apply(tx: Tx, deletion: VerifiedStatement<'deletion'>, { receivedAt }: ApplyContext): Promise<void> {
+  async apply(tx: Tx, deletion: VerifiedStatement<'deletion'>): Promise<void> {
     await this.ownerStatements.charge(tx, deletion);
-    await this.columns.refresh(tx, deletion.body.backupId, receivedAt);
+    await this.columns.refresh(tx, deletion.body.backupId);
   }
 }

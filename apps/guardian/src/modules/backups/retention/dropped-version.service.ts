@@ -62,7 +62,7 @@ export class DroppedVersionService {
         (await this.retirement.retire(tx, manifestId, own.status, 'superseded', now));
       if (detached === 0 && !wasHeld) continue;
       if (own !== undefined) await this.backups.amend(tx, manifestId, { committed_at: null });
-      await this.columns.refresh(tx, backupId, now);
+      await this.columns.refresh(tx, backupId);
     }
   }
 
@@ -71,7 +71,7 @@ export class DroppedVersionService {
     const own = (await this.backups.listVersions(tx, backupId)).find((row) => row.manifest_id === manifestId);
     if (own !== undefined && isLive(own)) await this.retirement.retire(tx, manifestId, own.status, 'superseded', now);
     if (own !== undefined) await this.backups.amend(tx, manifestId, { committed_at: null });
-    await this.columns.refresh(tx, backupId, now);
+    await this.columns.refresh(tx, backupId);
     for (const listener of this.#listeners) await listener(tx, backupId, manifestId);
   }
 
@@ -150,7 +150,7 @@ export class DroppedVersionService {
     const before = membership.chain.findLast(({ config }) => !hasGuardian(config, index))?.config;
     if (before === undefined || before.epoch < epoch || !(await this.#followsFreezeCall(commit, before.epoch)))
       return false;
-    // A deleted version can be erased sooner than the one before it.
+    // Guardians can have erased a deleted version, and kept the one before it.
     const deletions = await this.statements.list(this.db, { backup_id: backupId }, 'deletion');
     if (deletions.some((row) => row.received_at >= commit.received_at)) return false;
     const courses = await this.statements.listOnFederation(this.db, 'reshare-course');

@@ -17,9 +17,14 @@ import { StoredVersionRepository } from '../storage/stored-version.repository.js
 /** Manifest ids. */
 export type Held = Readonly<Record<'committed' | 'intact', string[]>>;
 
-/** Finds out which guardians hold some versions. */
+/** The time before which t counted copies hold everything that was saved; null if no t copies combine. */
+type CopiesDate = () => Promise<number | null>;
+
+/** Finds out which guardians, and which of their copies, hold some versions. */
 @Injectable()
 export class HoldingsService {
+  #copiesDate: CopiesDate | null = null;
+
   constructor(
     private readonly db: Database,
     private readonly federation: FederationService,
@@ -27,6 +32,15 @@ export class HoldingsService {
     private readonly versions: StoredVersionRepository,
     @Inject(LOG) private readonly log: Log,
   ) {}
+
+  /** Copies are share files, which a higher module knows. */
+  dateCopiesWith(source: CopiesDate): void {
+    this.#copiesDate = source;
+  }
+
+  async findCopiedBefore(): Promise<number | null> {
+    return this.#copiesDate?.() ?? null;
+  }
 
   async listOwn(manifestIds: readonly string[]): Promise<Held> {
     const { epoch } = (await this.federation.current()).current;

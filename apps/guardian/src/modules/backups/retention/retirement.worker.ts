@@ -7,16 +7,17 @@ import { RetirementService } from './retirement.service.js';
 const RETRY_MS = 10 * 60_000;
 const DAY_MS = 86_400_000;
 
-type DailyTask = (now: number, signal: AbortSignal) => Promise<void>;
+type SweepTask = (now: number, signal: AbortSignal) => Promise<void>;
 
 /**
- * Retires due versions, but only as of a time at which this node was in sync with a quorum. A node that was offline or
- * restored could otherwise erase a version whose deletion has since been undone.
+ * Erases what is due, but only as of a time at which this node was in sync with a quorum. A node that was offline or
+ * restored could otherwise erase a version although a claim has been opened since.
  */
 @Injectable()
 export class RetirementWorker {
   readonly #task: RepeatingTask;
-  readonly #daily: DailyTask[] = [];
+  readonly #each: SweepTask[] = [];
+  readonly #daily: SweepTask[] = [];
   #syncedAt = 0;
   #dailyAt = 0;
 
@@ -33,8 +34,13 @@ export class RetirementWorker {
     });
   }
 
+  /** Adds a task to every sweep. It gets that sweep's time. */
+  onSweep(task: SweepTask): void {
+    this.#each.push(task);
+  }
+
   /** Adds a task that follows the first sweep after a start, and then one sweep a day. It gets that sweep's time. */
-  onDaily(task: DailyTask): void {
+  onDaily(task: SweepTask): void {
     this.#daily.push(task);
   }
 
@@ -52,6 +58,7 @@ export class RetirementWorker {
     const now = this.#syncedAt;
     const retired = await this.retirement.sweep(now, signal);
     if (retired > 0) this.log.info({ retired }, 'backups retired');
+    for (const task of this.#each) await task(now, signal);
     if (Math.abs(now - this.#dailyAt) < DAY_MS) return;
     for (const task of this.#daily) await task(now, signal);
     this.#dailyAt = now;

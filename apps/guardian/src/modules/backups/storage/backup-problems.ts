@@ -24,6 +24,8 @@ export const backupProblem = defineProblems({
   INVITE_USED_UP: 403,
   /** The check-up request is a replay. */
   NONCE_USED: 409,
+  /** The versions are not closed, or guardians may not sign for them now; see `reason`. */
+  NOT_ERASABLE: 409,
   /** The guardians have revoked this owner key for the backup. */
   OWNER_KEY_OVERRIDDEN: 403,
   /** Another owner key now controls the backup. */

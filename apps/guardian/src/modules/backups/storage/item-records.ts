@@ -39,7 +39,7 @@ export const ownerActOf = (row: StatementRow): OwnerAct => actOf(row, findBody(r
 function actOf(row: StatementRow, body: AnyBody | null): OwnerAct {
   const { backup_id: backupId, signer_key: by, received_at: receivedAt } = row;
   const notBefore = body === null ? (row.not_before ?? 0) : notBeforeOf(row);
-  return { backupId: backupId ?? '', by, issuedAt: body?.issuedAt ?? receivedAt, notBefore, receivedAt };
+  return { id: row.id, backupId: backupId ?? '', by, issuedAt: body?.issuedAt ?? receivedAt, notBefore, receivedAt };
 }
 
 /** Whether the versions or conditions of a backup cannot be known, because of this statement. */
@@ -102,7 +102,7 @@ function addAct(lists: ActLists, row: StatementRow): void {
   const body = findBody(row.text);
   const act = actOf(row, body);
   if (row.type === 'deletion') lists.deletions.push(act);
-  else if (row.type === 'check-in' || row.type === 'veto') lists.otherActs.push(act);
+  else if (['check-in', 'veto', 'erasure-request'].includes(row.type)) lists.otherActs.push(act);
   else if (body?.type === 'commit')
     lists.commits.push({
       manifestId: body.manifestId,
@@ -111,10 +111,9 @@ function addAct(lists: ActLists, row: StatementRow): void {
       ...commitFactsOf(row.text),
     });
   // Only policy changes are shared. An unshared policy came with a version.
-  else if (body?.type === 'policy') lists.policies.push({ id: row.id, body, isChange: row.shared === 1, ...act });
+  else if (body?.type === 'policy') lists.policies.push({ ...act, id: row.id, body, isChange: row.shared === 1 });
   else if (isTakeOver(body))
     lists.takeOvers.push({
-      id: row.id,
       isUnopened: body.type === 'will-owner-key',
       claimId: body.claimId,
       manifestId: body.manifestId,

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { erasureDueAt, type ItemRecord, newestPolicyOf, TAKE_OVER_TYPES } from '@wardkeep/protocol/internal';
+import { closedAt, type ItemRecord, newestPolicyOf, TAKE_OVER_TYPES } from '@wardkeep/protocol/internal';
 import { type Reads, together, type Tx } from '../../../platform/database/index.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { StatementRepository, type StatementRow } from '../../statements/statement.repository.js';
@@ -8,12 +8,9 @@ import { BackupRepository, type BackupRow } from './backup.repository.js';
 import { itemRecordOf, findDropped } from './item-records.js';
 import { isIntact } from './stored-backup.js';
 
-/** The least time between a transfer or scrub and an erasure that it schedules, so that a claim can be matched first. */
-export const ERASURE_GRACE_MS = 86_400_000;
-
 const TYPES = ['commit', 'policy', 'deletion', 'renewal-lost', ...TAKE_OVER_TYPES] as const;
 
-interface HeldItem {
+export interface HeldItem {
   /** The live versions, staged ones included. */
   readonly rows: readonly BackupRow[];
   readonly statements: readonly StatementRow[];
@@ -21,7 +18,7 @@ interface HeldItem {
   readonly item: ItemRecord;
 }
 
-/** The only writer of the columns that index a version's statements: its newest policy and its date of erasure. */
+/** The only writer of the columns that index a version's statements: its newest policy and when it was closed (`delete_at`). */
 @Injectable()
 export class VersionColumnsService {
   constructor(
@@ -47,22 +44,18 @@ export class VersionColumnsService {
     return { rows, statements, item };
   }
 
-  /**
-   * Call it in every transaction that changes a backup's statements or owner key.
-   *
-   * @param earliest - No erasure is scheduled for, or moved to, an earlier time. Unix milliseconds.
-   */
-  async refresh(tx: Tx, backupId: string, earliest: number): Promise<void> {
-    for (const [manifestId, columns] of await this.findStale(tx, backupId, earliest))
+  /** Call it in every transaction that changes a backup's statements or owner key. */
+  async refresh(tx: Tx, backupId: string): Promise<void> {
+    for (const [manifestId, columns] of await this.findStale(tx, backupId))
       await this.backups.setDerived(tx, manifestId, columns);
   }
 
   /** By manifest id, the right values for each version whose columns differ from the derivation. */
-  async findStale(reader: Reads, backupId: string, earliest: number): Promise<Map<string, DerivedColumns>> {
+  async findStale(reader: Reads, backupId: string): Promise<Map<string, DerivedColumns>> {
     const held = await this.read(reader, backupId);
     const stale = new Map<string, DerivedColumns>();
     for (const row of held.rows) {
-      const columns = { ...policyColumnsOf(held, row), delete_at: deleteAtOf(held, row, earliest) };
+      const columns = { ...policyColumnsOf(held, row), delete_at: closedAtOf(held, row) };
       const isSame = (['policy_id', 'policy_number', 'delete_at'] as const).every((key) => columns[key] === row[key]);
       if (!isSame) stale.set(row.manifest_id, columns);
     }
@@ -73,10 +66,9 @@ export class VersionColumnsService {
 const versionOf = ({ item }: HeldItem, row: BackupRow) =>
   item.versions.find(({ manifestId }) => manifestId === row.manifest_id);
 
-function deleteAtOf(held: HeldItem, row: BackupRow, earliest: number): number | null {
+function closedAtOf(held: HeldItem, row: BackupRow): number | null {
   const version = versionOf(held, row);
-  const dueAt = version === undefined ? null : erasureDueAt(held.item, version);
-  return dueAt === null ? null : Math.max(dueAt, Math.min(row.delete_at ?? Infinity, earliest));
+  return version === undefined ? null : closedAt(held.item, version);
 }
 
 function policyColumnsOf(held: HeldItem, row: BackupRow): Omit<DerivedColumns, 'delete_at'> {

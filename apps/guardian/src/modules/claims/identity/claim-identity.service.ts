@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { fromUtf8, memoize, utf8 } from '@wardkeep/crypto/internal';
+import { decodeBase64url, fromUtf8, memoize, utf8 } from '@wardkeep/crypto/internal';
 import {
   identityInputOf,
   isProtocolError,
@@ -11,6 +11,7 @@ import {
   type Body,
   type ClaimantDetails,
   type IdentityInput,
+  lookupId,
   type LookupId,
   parseEnvelope,
 } from '@wardkeep/protocol/internal';
@@ -75,6 +76,22 @@ export class ClaimIdentityService implements EpochContents {
     return this.#turns.run(async () => {
       const { federationId } = await this.federation.current();
       return matchIdentity(identity, { federationId, nonce, identityDigest }, this.clock.now());
+    });
+  }
+
+  /**
+   * The tag under which this node files a person's backups.
+   *
+   * @throws ProtocolError if the identity is invalid.
+   */
+  tagOf(identity: ClaimantDetails['identity']): Promise<Uint8Array> {
+    return this.#turns.run(async () => {
+      const { federationId } = await this.federation.current();
+      const { canonical } = normalizeIdentity(identityInputOf(identity), this.clock.now());
+      const id = await lookupId(canonical, decodeBase64url(federationId));
+      const tag = this.keystore.lookupHmac(id);
+      id.fill(0);
+      return tag;
     });
   }
 

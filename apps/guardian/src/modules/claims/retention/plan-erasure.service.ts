@@ -1,34 +1,27 @@
 import { Injectable } from '@nestjs/common';
-import { addSeconds, erasablePlans, isKeptAfterRestore, LIMITS, memoryOf } from '@wardkeep/protocol/internal';
+import { addSeconds, erasablePlans, LIMITS } from '@wardkeep/protocol/internal';
 import { Database, type Reads } from '../../../platform/database/index.js';
 import { Pacer } from '../../../platform/tasks/pacer.js';
 import { PlanKeyRepository } from '../../backups/policies/plan-key.repository.js';
 import { RetirementWorker } from '../../backups/retention/retirement.worker.js';
-import { BackupRepository, type BackupRow } from '../../backups/storage/backup.repository.js';
-import { PendingRecordService } from '../../backups/storage/pending-record.service.js';
-import { FederationService } from '../../membership/federation.service.js';
+import { BackupRepository } from '../../backups/storage/backup.repository.js';
 import { StatementRepository } from '../../statements/statement.repository.js';
-import { ClaimRepository } from '../claim.repository.js';
-import { KeptVersionsService } from '../status/kept-versions.service.js';
 import { OwnerRecordService } from '../status/owner-record.service.js';
+import { ClosedVersionsService } from './closed-versions.service.js';
 
 /** Policies scanned per query. */
 const PAGE = 500;
-const KINDS = ['recovery', 'inheritance'] as const;
 
 /** Erases replaced plans after their retention. It stores no position, so a plan that is kept today is considered again. */
 @Injectable()
 export class PlanErasureService {
   constructor(
     private readonly db: Database,
-    private readonly federation: FederationService,
     private readonly statements: StatementRepository,
     private readonly backups: BackupRepository,
     private readonly planKeys: PlanKeyRepository,
-    private readonly pending: PendingRecordService,
-    private readonly claims: ClaimRepository,
     private readonly owners: OwnerRecordService,
-    private readonly kept: KeptVersionsService,
+    private readonly closed: ClosedVersionsService,
     worker: RetirementWorker,
   ) {
     worker.onDaily((now, signal) => this.sweep(now, signal));
@@ -60,22 +53,12 @@ export class PlanErasureService {
     const live = await this.backups.listLive(reader, backupId);
     const newest = live.find(({ status }) => status !== 'staged');
     if (newest === undefined) return [];
-    if ((await this.pending.findLocked(reader, [{ kind: 'backup', id: backupId }])).size > 0) return [];
-    for (const row of live) if (await this.#isClaimed(reader, row, now)) return [];
+    if ((await this.closed.listObstacles(reader, live, now)).length > 0) return [];
     const forOwner = await this.owners.getItem(reader, newest, 'recovery');
-    if (isKeptAfterRestore(memoryOf(await this.federation.current()), now, forOwner.versions[0])) return [];
     // An override may void a policy for only one kind of claim.
     const unusedByHeirs = new Set(erasablePlans(await this.owners.getItem(reader, newest, 'inheritance'), now));
     return erasablePlans(forOwner, now).filter(
       (id) => unusedByHeirs.has(id) && live.every((row) => row.policy_id !== id),
     );
-  }
-
-  /** Even a claim that keeps no version is judged by the plans of the day on which it opened. */
-  async #isClaimed(reader: Reads, row: BackupRow, now: number): Promise<boolean> {
-    for (const kind of KINDS)
-      for (const claimId of await this.claims.listUnended(reader, row.lookup_tag, kind, now))
-        if ((await this.claims.find(reader, claimId))?.status !== 'withdrawn') return true;
-    return this.kept.isKept(reader, row, now);
   }
 }

@@ -7,7 +7,6 @@ import { CheckUpClaimsService } from './check-up-claims.service.js';
 import { ClaimFactsService } from './claim-facts.service.js';
 import { ClaimSettlementService } from './claim-settlement.service.js';
 import { ClaimStatusService } from './claim-status.service.js';
-import { KeptVersionsService } from './kept-versions.service.js';
 import { KeyNamesService } from './key-names.service.js';
 import { KeyReportsService } from './key-reports.service.js';
 import { OverriddenKeysService } from './overridden-keys.service.js';
@@ -24,7 +23,6 @@ const EXPORTED = [
   ClaimRepository,
   ClaimSettlementService,
   ClaimStatusService,
-  KeptVersionsService,
   KeyNamesService,
   KeyReportsService,
   OverriddenKeysService,

@@ -36,7 +36,7 @@ import { OwnerFocus } from './owner-focus.js';
 
 const ACTS = ['commit', 'policy', 'deletion', 'renewal-lost', 'dated-override', ...TAKE_OVER_TYPES] as const;
 /** Check-ins are many, and only heirs depend on signs of life. */
-const TYPES = { recovery: ACTS, inheritance: [...ACTS, 'check-in', 'veto'] } as const;
+const TYPES = { recovery: ACTS, inheritance: [...ACTS, 'check-in', 'veto', 'erasure-request'] } as const;
 
 const IDS_PER_QUERY = 1000;
 

@@ -19,6 +19,7 @@ import {
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
+import { HoldingsService } from '../../backups/retention/holdings.service.js';
 import { StoredVersionRepository } from '../../backups/storage/stored-version.repository.js';
 import { FirstCopiesService } from '../../federation/invites/first-copies.service.js';
 import { FederationService } from '../../membership/federation.service.js';
@@ -55,10 +56,14 @@ export class SurvivalService implements OnModuleInit {
     private readonly coverage: CoverageService,
     private readonly reports: CopyReportService,
     private readonly firstCopies: FirstCopiesService,
+    private readonly holdings: HoldingsService,
   ) {}
 
   onModuleInit(): void {
     this.reports.reportWith(() => this.#report());
+    this.holdings.dateCopiesWith(
+      async () => (await this.findSurvival(await this.federation.current()))?.before ?? null,
+    );
     this.firstCopies.learnFrom((membership) => this.#listNews(membership));
   }
 
