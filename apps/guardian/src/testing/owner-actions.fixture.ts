@@ -10,7 +10,7 @@ import type { FakeClock } from './fake-clock.js';
 import { heldPayload } from './held-payload.js';
 import { OWN_INDEX, type startNodeUnderTest } from './node-under-test.js';
 
-type OwnerSays = 'veto' | 'policy' | 'check-in' | 'deletion';
+type OwnerSays = 'veto' | 'policy' | 'check-in' | 'deletion' | 'erasure-request';
 type Node = Awaited<ReturnType<typeof startNodeUnderTest>>;
 
 export function ownerActionsOn({ get }: Pick<Node, 'get'>, clock: FakeClock, current: () => TestFederation) {

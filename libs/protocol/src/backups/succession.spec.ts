@@ -23,8 +23,8 @@ describe('isCommittedNowhere', () => {
 
 describe('isSuccessorHeld', () => {
   it('needs t distinct holders of one successor', () => {
-    expect(isSuccessorHeld(['a', 'b'], holdings('b', 'b', 'ab'), size)).toBe(true);
-    expect(isSuccessorHeld(['a', 'b'], holdings('aa', 'a', 'bc', 'bc', 'c'), size)).toBe(false);
+    expect(isSuccessorHeld('b', holdings('b', 'b', 'ab'), size)).toBe(true);
+    expect(isSuccessorHeld('a', holdings('aa', 'a', 'bc', 'bc', 'c'), size)).toBe(false);
   });
 });
 

@@ -3,7 +3,7 @@ import { unavailableBackups } from '../claims/unavailable-backups.js';
 import { FederationSize, parseGuardianIndex } from '../membership/federation-size.js';
 import { findInheritedRestarts, type Memory, memoryOf, WHOLE_MEMORY, withRestarts } from '../membership/memory.js';
 import { lostRenewalsOf } from '../repair/hidden-versions.js';
-import { erasureDueAt, isKeptAfterRestore } from './erasure.js';
+import { closedAt, isKeptAfterRestore } from './erasure.js';
 import { droppedRenewals } from './owner/lost-renewals.js';
 import { type Claim, DAY, QUORUM, START, Story, willFor } from './story.fixture.js';
 import { willStatusOf } from './will-take-over.js';
@@ -94,18 +94,12 @@ describe('when guardians restart all waits on day 20', () => {
     expect(claim.derive().wills[0]!.readyAt).toBe(START + 30 * DAY);
   });
 
-  it('restarts each retention', () => {
-    const story = restartWaits(new Story().enrol('a', 'phone', delay(1)).enrol('b').wait(20));
-    const isKept = (id: string, day: number, memory = memoryOf(story.membership)) =>
-      isKeptAfterRestore(memory, START + day * DAY, story.item(id).versions[0]);
-    expect([isKept('a', 139.9), isKept('a', 140), isKept('b', 139.9), isKept('b', 140)]).toEqual([
-      true,
-      false,
-      true,
-      false,
-    ]);
-    expect([isKept('a', 0, WHOLE_MEMORY), isKept('a', 999, memoryOf(pause(story).membership))]).toEqual([false, true]);
-    expect(isKept('a', 999, { ...WHOLE_MEMORY, isInDoubt: true })).toBe(true);
+  it('erases nothing for another week', () => {
+    const story = restartWaits(new Story().enrol('a').wait(20));
+    const isKept = (day: number, memory = memoryOf(story.membership)) => isKeptAfterRestore(memory, START + day * DAY);
+    expect([isKept(26.9), isKept(27)]).toEqual([true, false]);
+    expect([isKept(0, WHOLE_MEMORY), isKept(999, memoryOf(pause(story).membership))]).toEqual([false, true]);
+    expect(isKept(999, { ...WHOLE_MEMORY, isInDoubt: true })).toBe(true);
   });
 });
 
@@ -150,7 +144,7 @@ describe('a lost renewal', () => {
     const next = drop(story).claim().approve();
     expect([old.outlook(), reasonsOf(old)]).toEqual([{ a1: 'BACKUP_SUPERSEDED' }, ['expired']]);
     expect([next.outlook(), next.version('a1').isOlder]).toEqual([{ a1: 101 }, true]);
-    expect(erasureDueAt(story.item('a'), story.item('a').versions[0]!)).toBeNull();
+    expect(closedAt(story.item('a'), story.item('a').versions[0]!)).toBeNull();
   });
 
   it.each([
@@ -183,7 +177,7 @@ describe('a lost renewal', () => {
       const story = undone().wait(97);
       expect(offeredIn(story)).toEqual(['a2']);
       expect(drop(story).claim().approve().outlook()).toEqual({ a1: 101 });
-      expect(erasureDueAt(story.item('a'), story.item('a').versions[0]!)).toBeNull();
+      expect(closedAt(story.item('a'), story.item('a').versions[0]!)).toBeNull();
     });
 
     it('leaves a later deletion in force, even on a node that received the renewal last', () => {

@@ -1,96 +1,119 @@
 import { describe, expect, it } from '@jest/globals';
-import { erasureDueAt, isKeptByClaim, keptTogether, neededSuccessors } from './erasure.js';
+import { FederationSize } from '../membership/federation-size.js';
+import { closedAt, closingActsOf, erasureQuorum, isEvidence } from './erasure.js';
 import { isCoveredBy } from './owner/deletions.js';
 import { newestPolicyOf } from './owner/standing-policies.js';
-import { occupiesVersionSlot } from './owner/version-rules.js';
-import { DAY, START, Story, willFor, type Claim } from './story.fixture.js';
+import { DAY, START, Story, type Unsigned } from './story.fixture.js';
 
 const PLAIN = { recovery: {} };
 const backup = (paths: object = PLAIN) => new Story().enrol('a', 'phone', paths).wait(1);
 
-describe('the end of retention', () => {
+describe('a version is closed', () => {
   const daysOf = (story: Story) => {
     const item = story.item('a');
-    return item.versions.map((version) => erasureDueAt(item, version)).map((at) => at && (at - START) / DAY);
+    return item.versions.map((version) => closedAt(item, version)).map((at) => at && (at - START) / DAY);
   };
 
   it.each<[string, (story: Story) => Story, (number | null)[]]>([
     ['an uncommitted renewal', (story) => story.stage('a', PLAIN), [null]],
-    ['two renewals', (story) => story.renew('a').wait(2).renew('a'), [121, 123, null]],
-    ['a renewal and a deletion', (story) => story.renew('a').wait(2).delete('a'), [121, 123]],
-    ['a deletion and a renewal', (story) => story.delete('a').wait(2).renew('a'), [121, null]],
+    ['two renewals', (story) => story.renew('a').wait(2).renew('a'), [1, 3, null]],
+    ['a renewal and a deletion', (story) => story.renew('a').wait(2).delete('a'), [1, 3]],
+    ['a deletion and a renewal', (story) => story.delete('a').wait(2).renew('a'), [1, null]],
     ['a former key’s renewal and deletion', (story) => story.renew('a').delete('a').recover('a', 'new'), [null, null]],
-    ['a recovery’s rotation', (story) => story.renew('a').wait(2).recover('a', 'new').renew('a'), [123, 123, null]],
-  ])('is 120 days after the key in force ended a version, given %s', (_, act, days) => {
+    ['a recovery’s rotation', (story) => story.renew('a').wait(2).recover('a', 'new').renew('a'), [3, 3, null]],
+  ])('once the key in force has replaced or deleted it, given %s', (_, act, days) => {
     expect(daysOf(act(backup()))).toEqual(days);
   });
+});
 
-  it.each([
-    ['a will', willFor()],
-    ['a damaged manifest', {}],
-  ])('is 120 days after %s was replaced', (_, paths) => {
-    expect(daysOf(backup(paths).renew('a', PLAIN))).toEqual([121, null]);
+describe('guardians agree to an erasure', () => {
+  const actsOf = (story: Story) => {
+    const item = story.item('a');
+    const named = <Act>(acts: readonly Act[], kind: string) =>
+      acts.map((act, at) => ({ ...act, id: `${kind} ${at + 1}` }));
+    const record = { ...item, commits: named(item.commits, 'commit'), deletions: named(item.deletions, 'deletion') };
+    return closingActsOf(record, item.versions[0]!);
+  };
+  const sign = (story: Story, guardians: number[], closedBy = 'deletion 1', manifestIds = ['a1']): Unsigned[] =>
+    guardians.map((index) => ({ manifestIds, closedBy, by: story.by(index) }));
+  const quorumOf = (story: Story, signatures: Unsigned[]) =>
+    erasureQuorum(signatures, 'a1', actsOf(story), story.membership);
+
+  it('with q distinct signatures that name the version', () => {
+    const story = backup().delete('a');
+    const others = [
+      ...sign(story, [1, 2, 2]),
+      ...sign(story, [3], 'deletion 1', ['a2']),
+      ...sign(story, [3], 'commit 1'),
+    ];
+    expect(quorumOf(story, others)).toEqual({ signedBy: [1, 2], isAgreed: false });
+    expect(quorumOf(story, [...others, ...sign(story, [4])])).toEqual({ signedBy: [1, 2, 4], isAgreed: true });
+  });
+
+  it('within one config, and a later one changes nothing about that', () => {
+    const story = backup().delete('a');
+    const [two, three] = [sign(story, [1, 2]), sign(story, [1, 2, 3])];
+    story.reshare();
+    expect(quorumOf(story, [...two, ...sign(story, [3, 4])])).toEqual({ signedBy: [3, 4], isAgreed: false });
+    expect(quorumOf(story, three).isAgreed).toBe(true);
+  });
+
+  it('by the q of the config in which they signed, even if it has fallen since', () => {
+    const story = backup().delete('a');
+    const signatures = sign(story, [1, 2]);
+    const current: Unsigned = { id: 'smaller', size: FederationSize.defaults(3) };
+    const membership: Unsigned = { current, chain: [...story.membership.chain, { config: current }] };
+    expect(current.size.approvalThreshold).toBe(2);
+    expect(erasureQuorum(signatures, 'a1', actsOf(story), membership)).toEqual({ signedBy: [], isAgreed: false });
+  });
+
+  it.each<[string, (story: Story) => Story]>([
+    ['a renewal', (story) => story.renew('a')],
+    ['a take-over', (story) => story.recover('a', 'new')],
+  ])('only until %s undoes the deletion, even if the key deletes again', (_, undo) => {
+    const story = backup().delete('a').wait(1);
+    const signatures = sign(story, [1, 2, 3]);
+    expect(quorumOf(undo(story).wait(1).delete('a'), signatures)).toEqual({ signedBy: [], isAgreed: false });
+  });
+
+  it('only until the renewal that they named is dropped', () => {
+    const story = backup().renew('a').wait(1).delete('a');
+    const signatures = sign(story, [1, 2, 3], 'commit 2');
+    expect(actsOf(story).map(({ successor }) => successor?.manifestId)).toEqual([undefined, 'a2']);
+    expect(quorumOf(story, signatures).isAgreed).toBe(true);
+    story.item('a').dropped = new Map([['a2', story.now]]);
+    expect(quorumOf(story, signatures).isAgreed).toBe(false);
   });
 });
 
-it('keeps a version that a recovery opened for as long as an earlier one, and no other', () => {
-  const item = backup().renew('a').renew('a').recover('a', 'new').renew('a').item('a');
-  const together = item.versions.map((version) => keptTogether(item, version).map(({ manifestId }) => manifestId));
-  expect(together).toEqual([['a1'], ['a2'], ['a3', 'a1', 'a2'], ['a4']]);
-});
+describe('later guardians need', () => {
+  const neededIn = (story: Story, isEarlierKept = false) => {
+    const item = story.item('a');
+    const earlier = (at: number) => (isEarlierKept ? item.versions.slice(0, at) : []);
+    return item.versions.filter((each, at) => isEvidence(item, each, earlier(at))).map(({ manifestId }) => manifestId);
+  };
 
-describe('the successors that guardians must hold before an erasure', () => {
-  const neededIn = (story: Story, at = 0) =>
-    neededSuccessors(story.item('a'), story.item('a').versions[at]!, story.now);
-
-  it('are all later commits, held here or not', () => {
-    expect(neededIn(backup().renew('a').renew('a').renew('a').erase('a3').wait(400), 1)).toEqual(['a3', 'a4']);
+  it('a version that a recovery opened for as long as an earlier one stays', () => {
+    const story = backup().renew('a').renew('a').recover('a', 'new').renew('a');
+    expect([neededIn(story), neededIn(story, true)]).toEqual([[], ['a3']]);
   });
 
-  it('are none 120 days after her first deletion', () => {
-    const story = backup().renew('a').erase('a2').wait(50).delete('a').wait(119).delete('a');
-    expect([neededIn(story), neededIn(story.wait(1))]).toEqual([['a2'], []]);
+  it('the last version of an item that a report lists, until that is revoked', () => {
+    const story = backup().renew('a').wait(1);
+    const claim = story.claim().approve().override('phone', 0);
+    expect(neededIn(story.wait(1))).toEqual(['a2']);
+    claim.revoke();
+    expect(neededIn(story)).toEqual([]);
   });
 
-  it('remain while a later version is retained for heirs', () => {
-    const story = backup().renew('a').renew('a', willFor()).delete('a');
-    expect([neededIn(story.wait(119)), neededIn(story.wait(1))]).toEqual([['a2', 'a3'], []]);
-  });
-
-  it('are none for a deleted version, despite an earlier will and a later enrolment', () => {
-    expect(neededIn(backup(willFor()).renew('a', PLAIN).delete('a').wait(1).renew('a').wait(119), 1)).toEqual([]);
+  it('the version through which a reported key took the item over', () => {
+    const story = backup().renew('a').recover('a', 'new').renew('a').renew('a').wait(1);
+    story.claim().approve().override('new', 0);
+    expect(neededIn(story)).toEqual(['a2', 'a4']);
   });
 });
 
 describe('an item’s versions', () => {
-  const isKeptBy = (claim: Claim, now = claim.story.now) => isKeptByClaim(claim.record, claim.derive().state, now);
-
-  it.each<[string, string[], (claim: Claim) => unknown]>([
-    ['no vote', ['recovery'], () => null],
-    ['an approval beside a rejection', ['recovery', 'inheritance'], (claim) => claim.approve([1]).reject(2)],
-    ['a withdrawn approval', ['recovery'], (claim) => claim.approve([1]).reject(1)],
-    ['a veto, which may be a thief’s', ['recovery', 'inheritance'], (claim) => claim.approve().veto('b')],
-    ['closing rejections alone', [], (claim) => claim.reject(2, 3, 4)],
-    ['an approval and closing rejections', ['recovery'], (claim) => claim.approve([1]).reject(2, 3, 4)],
-    ['a withdrawal alone', [], (claim) => (claim.changes = { isWithdrawn: true })],
-    [
-      'approvals and a withdrawal',
-      ['recovery', 'inheritance'],
-      (claim) => (claim.approve().changes = { isWithdrawn: true }),
-    ],
-  ])('are kept after %s by claims for %j', (_, kinds, act) => {
-    const story = backup().enrol('b');
-    const claims = [story.claim('recovery'), story.claim('inheritance')];
-    for (const claim of claims) act(claim);
-    expect(claims.filter((claim) => isKeptBy(claim)).map(({ kind }) => kind)).toEqual(kinds);
-  });
-
-  it('are kept until a claim expires by the agreed time, even if this node’s clock is ahead', () => {
-    const claim = backup().claim();
-    claim.story.wait(40);
-    expect([30, 31].map((day) => isKeptBy(claim, START + day * DAY))).toEqual([true, false]);
-  });
-
   it('are covered by a deletion signed since their commit, or since their arrival if the commit is missing', () => {
     const item = backup().item('a');
     const late = { ...item.versions[0]!, committedAt: START + 2 };
@@ -117,13 +140,4 @@ describe('the newest policy of a version', () => {
       'own',
     ]);
   });
-});
-
-it('frees the version slot of a replaced will after a week, although it is retained', () => {
-  const item = backup(willFor()).renew('a').item('a');
-  const will = item.versions[0]!;
-  expect([7, 8].map((day) => occupiesVersionSlot(erasureDueAt(item, will), will, START + day * DAY))).toEqual([
-    true,
-    false,
-  ]);
 });

@@ -60,13 +60,6 @@ describe('when reports of a 3-of-4 federation are merged', () => {
     expect(merge(...times.map((closedAt, at) => report(at + 1, null, { closedAt }))).claim).toEqual(expected);
   });
 
-  it('counts an erasure only when t distinct guardians report it', () => {
-    const erased = (index: number, ...ids: string[]) => report(index, null, { erased: ids });
-    expect(merge(erased(1, 'v1', 'v2'), erased(2, 'v1', 'v2', 'v2'), erased(2, 'v2'), erased(3, 'v1')).erased).toEqual([
-      'v1',
-    ]);
-  });
-
   it('gives the same times and status in any order of the reports', () => {
     const time = fc.option(fc.nat(100));
     fc.assert(

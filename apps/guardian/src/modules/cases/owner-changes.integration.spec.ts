@@ -153,13 +153,16 @@ describeOnBothEngines('what guardians and claimants are told', (databases) => {
       node.clock.time += DAY;
       await node.sayAs('ada', 'deletion', { backupId: idOf(sealed), nonce: NOTARY });
       node.clock.time += days * DAY;
-      await node.retirement.sweep(node.clock.now());
+    }
+    async function erase(sealed: SealedBackup): Promise<void> {
+      await remove(sealed, 800);
+      await node.db.write((tx) => node.retirement.retire(tx, sealed.manifest.id, 'committed', 'deleted', 0));
     }
     const set = ({ manifest }: SealedBackup, table: 'backups' | 'epoch_parts', changes: object) =>
       node.db.write((tx) => updateRows(tx, table, changes, { manifest_id: manifest.id }));
     const LOSSES: [string, string, (sealed: SealedBackup) => Promise<unknown>][] = [
       ['deleted', 'deleted but still kept', (sealed) => remove(sealed, 31)],
-      ['deleted', 'erased', (sealed) => remove(sealed, 800)],
+      ['deleted', 'erased', erase],
       ['left-behind', 'quarantined', (sealed) => set(sealed, 'backups', { status: 'quarantined' })],
       ['damaged', 'unreadable', (sealed) => set(sealed, 'backups', { manifest: 'x' })],
     ];

@@ -23,7 +23,6 @@ describeOnBothEngines('when the owner key is used during an inheritance claim', 
 
     const ticket = (number: number) => heirs.ticket(built, sealed, number);
     const idOf = ({ manifest }: SealedBackup) => manifest.body.header.backupId;
-    const sweep = () => node.retirement.sweep(node.clock.now());
     const overrideAs = (index: number, since: number) => {
       const fields = { claimId: built.claim.id, backupId: idOf(sealed), ownerKey: textOf(keyOf('ada')), since };
       return node.takeAs(index, 'override', fields);
@@ -71,32 +70,6 @@ describeOnBothEngines('when the owner key is used during an inheritance claim', 
       expect(await ticket(1)).toBe('BACKUP_SUPERSEDED');
       for (const index of node.quorum) await overrideAs(index, deletedAt - 1);
       expect(await ticket(1)).toBe('ok');
-      expect(await sweep()).toBe(0);
-    });
-
-    it('erases a deleted backup after 120 days, unless a live claim has an approval, vetoed or not', async () => {
-      const others = await node.enrol('bo', undefined, { heirs: INHERITANCE_POLICY });
-      sealed = await node.enrol('ada', undefined, { heirs: INHERITANCE_POLICY });
-      await node.sayAs('bo', 'deletion', { backupId: idOf(others), nonce: NONCE });
-      node.clock.time += DAY;
-      await node.sayAs('ada', 'deletion', { backupId: idOf(sealed), nonce: NONCE });
-      node.clock.time += 112 * DAY;
-      built = await heirs.claim();
-      const unadmitted = await heirs.claim();
-      expect(unadmitted.claim.id).not.toBe(built.claim.id);
-      await heirs.admitAs(node.others[0]!, built);
-      await node.identityChecked(built.claim.id);
-      node.clock.time += 7 * DAY - 1;
-      expect(await sweep()).toBe(0);
-      node.clock.time += 1;
-      expect(await sweep()).toBe(1);
-      await heirs.approveAs(node.others[0]!, built);
-      node.clock.time += DAY;
-      expect(await sweep()).toBe(0);
-      await node.sayAs('ada', 'veto', { claimId: built.claim.id, backupId: idOf(sealed) });
-      expect(await sweep()).toBe(0);
-      node.clock.time += 180 * DAY;
-      expect(await sweep()).toBe(1);
     });
 
     it('starts the waiting period when an override voids both a veto and a policy that excludes the executor', async () => {

@@ -3,7 +3,6 @@ import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { encodeBase64url, systemRng } from '@wardkeep/crypto/internal';
 import { Database } from '../../platform/database/index.js';
 import { eventually } from '../../testing/test-federation.js';
-import { RetirementWorker } from '../backups/retention/retirement.worker.js';
 import { PendingRecordService } from '../backups/storage/pending-record.service.js';
 import { PullService } from '../replication/pull.service.js';
 import { Lifetime } from '../reshare/lifetime.fixture.js';
@@ -22,16 +21,12 @@ afterAll(() => life.stop());
 const hasWork = (): Promise<boolean> => life.first.get(RecordTransferService).hasWork();
 const untilIdle = () => eventually(async () => (await life.first.get(RecordWorker).catchUp()) && !(await hasWork()));
 
-it('needs a pass once a pull shows that a peer’s log has grown, and once a version is due for erasure', async () => {
+it('needs a pass once a pull shows that a peer’s log has grown', async () => {
   await untilIdle();
   const owner = new Owner(life, 'Ada', 'A');
   await owner.enrol();
   await life.first.get(PullService).pull(2);
   expect(await hasWork()).toBe(true);
-  const hasDueInAYear = () => life.first.get(RetirementWorker).hasDue(life.clock.now() + 365 * 86_400_000);
-  expect(await hasDueInAYear()).toBe(false);
-  await owner.delete();
-  expect(await hasDueInAYear()).toBe(true);
 });
 
 it('needs a pass after a failed pull', async () => {

@@ -46,7 +46,7 @@ describe('when a guardian is restored from a share file that has a will, but not
     await recovery.release();
     await recovery.takeOver();
     await life.pass(100);
-    await ada.wallet.delete();
+    await (await ada.wallet.delete()).erase();
     await life.pass(121);
     await life.first.stop();
     const [host, folder] = ['127.0.0.1', `${lost}-restored`];
@@ -76,7 +76,7 @@ describe('when a guardian is restored from a share file that has a will, but not
 
   it.each([
     ['it never had', ben],
-    ['was renewed after the file, and is erased here', cleo],
+    ['was renewed after the file', cleo],
   ])('counts a later check-in on a backup that %s', async (_name, { wallet, will }) => {
     await onOthers(() => wallet.checkIn());
     await expectSilence(will, 180);

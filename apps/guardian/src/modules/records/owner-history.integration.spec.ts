@@ -38,7 +38,7 @@ describe('when an owner’s backup was erased or renamed', () => {
     await recovery.release();
     await recovery.takeOver();
     await life.pass(200);
-    await wallet.delete();
+    await (await wallet.delete()).erase();
     await life.pass(121);
   });
   afterAll(() => life.stop());

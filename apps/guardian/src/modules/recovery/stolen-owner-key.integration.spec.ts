@@ -25,15 +25,6 @@ describeOnBothEngines('when a thief holds the owner key', (databases) => {
       node.sayAs('ada', type, { backupId: sealed.manifest.body.header.backupId, ...fields });
     const veto = () => submitAsThief('veto', { claimId: built.claim.id });
 
-    it('keeps a deleted backup after a vetoed claim on it has expired', async () => {
-      await submitAsThief('deletion', { nonce: NONCE });
-      await veto();
-      expect((await node.standing.getClaim(built.claim.id)).status).toBe('vetoed');
-      node.clock.time += 119 * DAY;
-      expect(await node.retirement.sweep(node.clock.now())).toBe(0);
-      expect(await node.count('backups', "status = 'committed'")).toBe(1);
-    });
-
     it('ignores overrides by fewer than q guardians, without querying other claims', async () => {
       const elsewhere = jest.spyOn(node.statementRows, 'listOverridden');
       const { backupId } = sealed.manifest.body.header;

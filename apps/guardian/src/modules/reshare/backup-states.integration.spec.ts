@@ -75,13 +75,13 @@ describe('when a reshare meets backups in every state', () => {
     );
   const everywhere = (state: string): string[] => nodes.map(() => state);
 
-  it('carries over all versions, including one that a guardian lost and one pending deletion', async () => {
+  it('carries over all versions, including one that a guardian lost and a deleted one', async () => {
     for (const version of versions) expect(await statesOf(version)).toEqual(everywhere('committed 2'));
     expect(await statesOf(halfHeld)).toEqual(everywhere('committed 2'));
     expect(await statesOf(deleted)).toEqual(everywhere('committed 2'));
     for (const node of nodes) {
       const row = await findRow(node.get(Database), 'backups', { manifest_id: deleted.manifest.id });
-      expect(row?.delete_at).toBeGreaterThan(Date.now());
+      expect(row?.delete_at).toBeLessThan(Date.now());
     }
   });
 
@@ -89,7 +89,7 @@ describe('when a reshare meets backups in every state', () => {
     expect(await statesOf(lost)).toEqual(everywhere('quarantined'));
   });
 
-  it('lets the owner renew a quarantined backup, and schedules the old version’s deletion', async () => {
+  it('lets the owner renew a quarantined backup, and closes the old version', async () => {
     expect(await statesOf(await enrolOn(nodes, { after: lost }))).toEqual(everywhere('committed 2'));
     for (const node of nodes) {
       const row = await findRow(node.get(Database), 'backups', { manifest_id: lost.manifest.id });

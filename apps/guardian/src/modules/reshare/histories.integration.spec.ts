@@ -95,8 +95,9 @@ describe('when two of three guardians are replaced after owners renewed and dele
     for (const claim of removed) expect(await claim.release()).not.toContain('ok');
   });
 
-  it('releases the renewed backups a year later, and has erased those whose deletions stand', async () => {
-    for (const owner of [deleted, deletedAgain]) expect(await owner.statuses()).toEqual(all('deleted'));
+  it('releases the renewed backups a year later, and lets newcomers erase those whose deletions stand', async () => {
+    for (const owner of [deleted, deletedAgain]) expect(await owner.statuses()).toEqual(all('committed'));
+    await deleted.erase();
     await life.pass(180);
     const claims = [await renewed.claim(), await recentlyRenewed.claim()];
     await life.pass(1);
@@ -171,10 +172,11 @@ describe('when two of three guardians are replaced after owners changed policies
 
   it('lets the newcomers join, and they enforce the current policies', expectCurrentPolicies);
 
-  it('carries out the deletions of the owner key in force only', async () => {
+  it('follows the deletions of the owner key in force only', async () => {
     await life.pass(60);
     await expectOwnerKeys();
-    expect(await recoveredAndDeleted.statuses()).toEqual(all('deleted'));
+    for (const node of life.guardians)
+      expect(await recoveredAndDeleted.rowOn(node)).toMatchObject({ delete_at: expect.any(Number) });
     expect(await renewedDuringDealing.statuses()).toEqual(all('committed'));
   });
 

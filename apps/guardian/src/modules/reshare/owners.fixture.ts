@@ -1,4 +1,5 @@
 // Owners of a federation of in-process nodes, and the people who claim their backups.
+import type { ErasuresResponse } from '@wardkeep/operator';
 import {
   combineParts,
   decodeBase64url,
@@ -49,6 +50,7 @@ import { OwnerClaimsRegistry } from '../backups/enrolment/owner-claims.registry.
 import { StagingService } from '../backups/enrolment/staging.service.js';
 import { PlanService } from '../backups/policies/plan.service.js';
 import { BackupRepository } from '../backups/storage/backup.repository.js';
+import { VersionErasureService } from '../claims/retention/version-erasure.service.js';
 import { ClaimIntakeService } from '../claims/intake/claim-intake.service.js';
 import { ClaimStatusService } from '../claims/status/claim-status.service.js';
 import { OverrideService } from '../claims/voting/override.service.js';
@@ -175,6 +177,22 @@ export class Owner {
 
   delete(): Promise<this> {
     return this.#sign('deletion', { nonce: textOf(this.key) });
+  }
+
+  /** Every guardian signs for her closed versions, and erases them. */
+  async erase(): Promise<void> {
+    const { backupId, life } = this;
+    for (const node of life.guardians) {
+      const [item] = (await node.admin<ErasuresResponse>('GET', `/erasures?backupId=${backupId}`)).items;
+      // The others may have been a quorum.
+      if (item === undefined || item.versions.every(({ isAgreed }) => isAgreed)) break;
+      await node.admin('POST', '/erasures', { backupId, closedBy: item.closedBy.id, identities: [this.#identity] });
+    }
+    for (const node of life.guardians)
+      await eventually(async () => {
+        await node.get(VersionErasureService).sweep(life.clock.now());
+        return (await this.rowOn(node))?.status === 'deleted';
+      });
   }
 
   checkIn(): Promise<this> {

@@ -9,7 +9,6 @@ import {
   isDeletionEffective,
   policyDecision,
   policyStepDecision,
-  retirementDueAt,
   stagingCutoffs,
   occupiesVersionSlot,
   versionDecision,
@@ -80,10 +79,8 @@ describe('policyDecision', () => {
 });
 
 describe('when a version is retired', () => {
-  it('is due 120 days after replacement or deletion, with or without an inheritance path', () => {
+  it('is due a day after its staging, or 30 days with a receipt', () => {
     const now = 1_760_000_000_000;
-    expect(retirementDueAt(now, RECOVERY)).toBe(now + 120 * DAY);
-    expect(retirementDueAt(now, WILL)).toBe(now + 120 * DAY);
     expect(stagingCutoffs(now)).toEqual({ withoutReceipt: now - DAY, withReceipt: now - 30 * DAY });
   });
 
@@ -101,8 +98,7 @@ describe('when a backup is replaced or deleted', () => {
   it('occupies a version slot for only 7 days', () => {
     fc.assert(
       fc.property(time, time, (receivedAt, later) => {
-        const takes = (header: WithPaths) =>
-          occupiesVersionSlot(retirementDueAt(receivedAt, header), header, receivedAt + later);
+        const takes = (header: WithPaths) => occupiesVersionSlot(receivedAt, header, receivedAt + later);
         expect(takes(WILL)).toBe(later < 7 * DAY);
         expect(takes(RECOVERY)).toBe(later < 7 * DAY);
       }),

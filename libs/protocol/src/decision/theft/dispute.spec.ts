@@ -1,7 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
 import { deriveClaim } from '../derive-claim.js';
 import { deriveOwners } from '../owner/owner-state.js';
-import { DAY, type Story, willFor, type Unsigned } from '../story.fixture.js';
+import { type Story, willFor, type Unsigned } from '../story.fixture.js';
+import { isInDoubt } from './dispute.js';
 import { day, divorced, heir, onlyWill, report, robbed, takeOverWill } from './theft.fixture.js';
 
 const STOPPED = { a1: 'CLAIM_VETOED' };
@@ -166,57 +167,19 @@ it('derives owners again for a claim with a permission, although others share th
 });
 
 describe('nothing is erased of an item', () => {
-  const kept = (story: Story, now = story.now): string =>
-    deriveOwners([...story.items.values()], { kind: 'recovery' }, now)
-      .flatMap(({ items }) => items.filter((item) => item.isKeptByOverride()))
-      .map(({ record }) => record.backupId)
-      .join('');
-  const keptAround = (story: Story) => [-1, 0].map((ms) => kept(story, story.now + 30 * DAY + ms));
+  const isKept = (story: Story): boolean => story.seenBy().some(isInDoubt);
 
-  it('while an overridden key holds it, and for 30 days after a take-over', () => {
+  it('while an overridden key holds it', () => {
     for (const story of [report(divorced()).story, divorced().undatedOverride('a', 'phone', null, 7)]) {
-      expect([kept(divorced()), kept(story.wait(400))]).toEqual(['', 'a']);
-      expect(keptAround(story.recover('a', 'new'))).toEqual(['a', '']);
+      expect([isKept(divorced()), isKept(story.wait(400))]).toEqual([false, true]);
+      expect(isKept(story.recover('a', 'new'))).toBe(false);
     }
   });
 
-  it('for 30 days after a revocation', () => {
-    for (const claim of [report(divorced()), report(robbed().recover('a', 'new').wait(100))]) {
-      claim.story.wait(1);
-      expect(keptAround(claim.revoke().story)).toEqual(['a', '']);
-    }
-  });
-
-  it('while it is disputed, and for 30 days after her choice', () => {
-    const story = report(robbed().recover('a', 'new').wait(100)).story.wait(400);
-    expect(kept(story)).toBe('a');
-    expect(keptAround(story.change('a', willFor('cara')))).toEqual(['a', '']);
-  });
-
-  it('until 30 days after a revocation, even if another key takes it over later', () => {
-    const claim = report(divorced());
-    claim.story.wait(1);
-    const story = claim.revoke().story.wait(30);
-    expect([kept(story), kept(story.recover('a', 'new'))]).toEqual(['', '']);
-  });
-
-  it('but a revoked report keeps nothing for the items that it did not list', () => {
-    const story = divorced().enrol('b');
-    const first = report(story, 20, ['a']);
-    story.wait(1);
-    first.revoke();
-    story.wait(40).recover('a', 'new').change('a', willFor()).wait(40);
-    report(story, 25, ['b']);
-    expect(kept(story)).toBe('b');
-  });
-
-  it('that lists a report which matters to an item that it does not list', () => {
-    const keptAfter = (listed: string[], since = 20) => {
-      const story = divorced().enrol('b').enrol('c');
-      report(story, 21, ['a']);
-      report(story, since, listed);
-      return kept(story.recover('a', 'new').recover('c', 'new').change('a', willFor()).change('c', willFor()).wait(40));
-    };
-    expect([keptAfter([]), keptAfter(['b']), keptAfter(['b'], 21)]).toEqual(['ab', 'b', 'b']);
+  it('while it is disputed, until a revocation or her choice', () => {
+    const dispute = () => report(robbed().recover('a', 'new').wait(100));
+    const [revoked, chosen] = [dispute(), dispute()];
+    expect([revoked, chosen].map(({ story }) => isKept(story.wait(400)))).toEqual([true, true]);
+    expect([revoked.revoke().story, chosen.story.change('a', willFor('cara'))].map(isKept)).toEqual([false, false]);
   });
 });

@@ -3,7 +3,6 @@ import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { encodeBase64url } from '@wardkeep/crypto/internal';
 import { DEFAULT_INHERITANCE, type SealedBackup } from '@wardkeep/protocol/internal';
 import { describeOnBothEngines, epochsOn } from '../../../testing/databases.js';
-import { listRows } from '../../../testing/tables.js';
 import { backupIdOf, commitOf, NOW, ownerStatement, sealFor, stageOf, EPOCHS, receiptOf } from './enrolment.fixture.js';
 import { buildNode, type EnrolmentNode } from './enrolment-node.fixture.js';
 import { FreezeService } from '../../membership/freeze.service.js';
@@ -125,7 +124,7 @@ describeOnBothEngines('when versions are committed', (databases) => {
     });
 
     describe('and an older version exists', () => {
-      it('keeps the older version until 120 days after the commit', async () => {
+      it('closes the older version, and keeps it', async () => {
         const first = await stageAndCommit('ada');
         const second = await sealFor(node.federation, 'ada', { backupVersion: 2 });
         const own = await node.staging.stage(stageOf(second));
@@ -134,15 +133,10 @@ describeOnBothEngines('when versions are committed', (databases) => {
           commit: commitOf(node.federation, 'ada', second, { own, others: node.others.slice(0, -1) }),
           absentParcels: [],
         });
-        expect(await node.retirement.sweep(NOW + 120 * DAY - 1)).toBe(0);
-        expect([await statusOf(first.sealed), await statusOf(second)]).toEqual(['committed', 'committed']);
-        expect(await node.retirement.sweep(NOW + 120 * DAY)).toBe(1);
-        expect([await statusOf(first.sealed), await statusOf(second)]).toEqual(['superseded', 'committed']);
-        expect(await node.count('backup_parts')).toBe(1);
-        expect(await node.count('payloads')).toBe(1);
-        const [owner] = await listRows(node.db, 'owners', {}, { shape: { used_bytes: 'integer' } });
-        expect(owner).toEqual({ used_bytes: second.payload.length + 209 });
-        await expect(node.staging.stage(stageOf(first.sealed))).rejects.toMatchObject({ code: 'VERSION_TAKEN' });
+        expect(await node.retirement.sweep(NOW + 3650 * DAY)).toBe(0);
+        expect(await node.find(first.sealed)).toMatchObject({ status: 'committed', delete_at: NOW });
+        expect(await node.find(second)).toMatchObject({ status: 'committed', delete_at: null });
+        expect([await node.count('backup_parts'), await node.count('payloads')]).toEqual([2, 2]);
       });
       it('throws BACKUP_SUPERSEDED for a commit below the committed version', async () => {
         const first = await sealFor(node.federation, 'ada');
@@ -211,15 +205,13 @@ describeOnBothEngines('when versions are committed', (databases) => {
         expect((await submitAsOwner('check-in', { nonce: NONCE })).outcome).toBe('new');
         expect((await submitAsOwner('check-in', { nonce: NONCE })).outcome).toBe('known');
       });
-      it('erases the backup 120 days after a deletion, and keeps other owners’ backups', async () => {
+      it('closes the backup on a deletion and keeps it, and leaves other owners’ backups open', async () => {
         const ada = await stageAndCommit('ada');
         const bo = await stageAndCommit('bo');
         await submitAsOwner('deletion', { nonce: NONCE });
-        await node.retirement.sweep(NOW + 120 * DAY - 1);
-        expect(await statusOf(ada.sealed)).toBe('committed');
-        await node.retirement.sweep(NOW + 120 * DAY);
-        expect([await statusOf(ada.sealed), await statusOf(bo.sealed)]).toEqual(['deleted', 'committed']);
-        expect(await node.count('payloads')).toBe(1);
+        expect(await node.retirement.sweep(NOW + 3650 * DAY)).toBe(0);
+        expect(await node.find(ada.sealed)).toMatchObject({ status: 'committed', delete_at: NOW });
+        expect(await node.find(bo.sealed)).toMatchObject({ status: 'committed', delete_at: null });
       });
       it('ignores a deletion signed before the commit, and throws CLOCK_SKEW to a client', async () => {
         const ada = await stageAndCommit('ada');

@@ -272,11 +272,8 @@ describeOnBothEngines('when a node moves to the next epoch', (databases) => {
   it('deletes the shares of all epochs together with a version', async () => {
     await commitBackup();
     await move();
-    const { backupId } = sealed.manifest.body.header;
-    const text = ownerStatement(next.federation, 'ada', 'deletion', { backupId, nonce: nonceOf('a') });
-    await node.statements.accept({ text }, 'client');
     expect(await node.count('backup_parts')).toBe(2);
-    expect(await node.retirement.sweep(NOW + 120 * DAY)).toBe(1);
+    await node.db.write((tx) => node.retirement.retire(tx, sealed.manifest.id, 'committed', 'deleted', NOW));
     for (const table of ['backup_parts', 'epoch_parts', 'payloads']) expect(await node.count(table)).toBe(0);
   });
   it('throws FEDERATION_MOVED once it has left the federation', async () => {

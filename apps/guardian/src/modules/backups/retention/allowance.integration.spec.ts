@@ -39,7 +39,7 @@ describeOnBothEngines('when an owner key has retained versions', (databases) => 
 
   /** Adds backups of the same key and name, which were deleted just now. */
   async function addDeleted(count: number): Promise<void> {
-    const row = { ...(await firstRow()), delete_at: node.clock.now() + 120 * DAY };
+    const row = { ...(await firstRow()), delete_at: node.clock.now() };
     await node.db.write(async (tx) => {
       for (let at = 0; at < count; at++)
         await insertRow(tx, 'backups', { ...row, manifest_id: `m${at}`, backup_id: `-${at}` });

@@ -111,23 +111,6 @@ describeOnBothEngines('when a renewal is interrupted', (databases) => {
     };
     const quorum = () => node.others.slice(0, node.federation.config.size.approvalThreshold);
 
-    it('erases the old version only once t guardians hold the new one intact', async () => {
-      const tooFew = Array<Peer>(node.federation.config.size.recoverThreshold - 2).fill('intact');
-      playPeers(...tooFew, 'damaged', 'away');
-      expect(await statusesOn(400)).toEqual(['committed', 'committed']);
-      playPeers(...tooFew, 'intact', 'away');
-      expect(await statusesOn(400)).toEqual(['superseded', 'committed']);
-    });
-
-    it('erases both versions after a deletion, with its whole delay', async () => {
-      playPeers();
-      await statusesOn(100);
-      await deleteBackup();
-      expect(await statusesOn(219)).toEqual(['committed', 'committed']);
-      await statusesOn(220);
-      expect(await node.count('backup_parts')).toBe(0);
-    });
-
     it('disregards the commit once q distinct guardians have dropped the version, even if it is sent again', async () => {
       const [last, ...others] = quorum();
       for (const index of others) for (const issuedAt of [NOW, NOW + 1]) await drop(index, { issuedAt });
@@ -142,7 +125,8 @@ describeOnBothEngines('when a renewal is interrupted', (databases) => {
     it('keeps a deletion in force when the commit is disregarded', async () => {
       await deleteBackup();
       for (const index of quorum()) await drop(index);
-      expect(await statusesOn(120)).toEqual(['deleted', 'superseded']);
+      expect(await statusesOn(400)).toEqual(['committed', 'superseded']);
+      expect(await node.find(old)).toMatchObject({ delete_at: NOW });
     });
 
     it('rejects version-dropped from an earlier epoch, or about an unknown backup', async () => {
