@@ -5,22 +5,22 @@
 
 type OptionalTime = number | null | undefined;
 
-const known = (times: readonly OptionalTime[]): number[] => times.filter((time) => typeof time === 'number');
-
 /** The earliest of the times that exist; null if none does. */
 export function earliest(first: number, ...others: OptionalTime[]): number;
 export function earliest(...times: OptionalTime[]): number | null;
 export function earliest(...times: OptionalTime[]): number | null {
-  const found = known(times);
-  return found.length === 0 ? null : Math.min(...found);
+  let found: number | null = null;
+  for (const time of times) if (typeof time === 'number') found = Math.min(time, found ?? time);
+  return found;
 }
 
 /** The latest of the times that exist; null if none does. */
 export function latest(first: number, ...others: OptionalTime[]): number;
 export function latest(...times: OptionalTime[]): number | null;
 export function latest(...times: OptionalTime[]): number | null {
-  const found = known(times);
-  return found.length === 0 ? null : Math.max(...found);
+  let found: number | null = null;
+  for (const time of times) if (typeof time === 'number') found = Math.max(time, found ?? time);
+  return found;
 }
 
 /** The end of a period; null if the period has not started. */

@@ -9,14 +9,17 @@ export class Node {
   items: StoredItem[] = [];
   readonly claims = new Map<Claim, StoredClaim>();
   readonly #derived = new Map<StoredClaim, rules.DerivedClaim>();
+  /** What the claims of one kind and some names have in common, as nodes share it between them. */
+  readonly #identities = new Map<string, rules.IdentityRecord>();
   dated: rules.ClaimOverride[] = [];
 
   findItem = (id: string): StoredItem | undefined => this.items.find(({ record }) => record.backupId === id);
 
   /** Call it after each change of the records. */
   touch(claim?: StoredClaim): void {
-    if (claim === undefined) this.#derived.clear();
-    else this.#derived.delete(claim);
+    if (claim !== undefined) return void this.#derived.delete(claim);
+    this.#derived.clear();
+    this.#identities.clear();
   }
 
   /** Call it after an override or a revocation. */
@@ -34,8 +37,8 @@ export class Node {
     return items
       .filter((item) => item.wasUnder(names))
       .map((item) => ({
-        ...item.record,
         otherNames: new Set([...item.names].flatMap(([id, name]) => (names.includes(name) ? [] : id))),
+        ...item.record,
         overrides: rules.markOtherNames(
           this.dated.filter(({ backupId }) => backupId === item.record.backupId),
           isElsewhere,
@@ -48,8 +51,19 @@ export class Node {
     return states.find(({ record }) => record.backupId === item.record.backupId)!;
   }
 
+  #identityFor({ kind, claim: { names } }: StoredClaim): rules.IdentityRecord {
+    const id = [this.now, kind, ...names].join();
+    if (!this.#identities.has(id)) {
+      const items = this.load(names);
+      const owners = rules.deriveOwners(items, { kind, claimIds: [] }, this.now);
+      this.#identities.set(id, { items, releases: [], owners });
+    }
+    return this.#identities.get(id)!;
+  }
+
   deriveOn(claim: StoredClaim, items: StoredItem[]): rules.DerivedClaim {
-    const identity = { items: this.load(claim.claim.names, items), releases: [] };
+    const identity =
+      items === this.items ? this.#identityFor(claim) : { items: this.load(claim.claim.names, items), releases: [] };
     return rules.deriveClaim(claim.recordOn(items), identity, { membership, self: 1 as Unsigned, now: this.now });
   }
 

@@ -191,7 +191,11 @@ export class StoredClaim {
   recordOn(items: readonly StoredItem[]): ClaimRecord {
     const { claim, kind, openedAt, votes, vetoes, stored, isWithdrawn, matches, certified, warnedAt, continues } = this;
     const heirs = claim.diedAt !== undefined && {
-      ...{ matches, certified, warnedAt, holds: [], bouncedAt: new Map() },
+      matches,
+      certified,
+      warnedAt,
+      holds: [],
+      bouncedAt: new Map(),
       matchedAt: new Map<string, number>(matches.map(({ id, body }) => [id, body.issuedAt])),
       continues: continues && {
         claim: continues.recordOn(items),
@@ -199,7 +203,14 @@ export class StoredClaim {
       },
     };
     return {
-      ...{ claimId: claim.id, kind, openedAt, admittedAt: openedAt, stored, votes, vetoes, isWithdrawn },
+      claimId: claim.id,
+      kind,
+      openedAt,
+      admittedAt: openedAt,
+      stored,
+      votes,
+      vetoes,
+      isWithdrawn,
       ballots: this.#ballots,
       releases: this.releases,
       covers: new Set(items.flatMap((item) => item.listUnder(claim.names))),

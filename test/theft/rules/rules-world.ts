@@ -2,6 +2,7 @@
 import * as rules from '@wardkeep/protocol/internal';
 import type { InWorld } from '../search.js';
 import type { Change, Claim, Ending, Heir, Name, Recovery, Signer, Version, World } from '../world.js';
+import './cheaper-arrays.js';
 import { formOf, listTasks, override } from './cases.js';
 import { editedPaths } from './edits.js';
 import { Node } from './node.js';

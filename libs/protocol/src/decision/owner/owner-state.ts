@@ -1,5 +1,5 @@
 /** The state of the owners under one identity (docs/protocol/owner.md). Times are milliseconds since 1970. */
-import { earliest, latest } from '../../times.js';
+import { earliest } from '../../times.js';
 import { keyChainsOf, keyChangesOf, takeOversOf, type KeyChain } from './key-chain.js';
 import { clearedAt, isSuspect, standingOverrides, type KeyOverride } from '../theft/overrides.js';
 import { asSeenBy, type Viewer } from '../theft/reach.js';
@@ -58,7 +58,7 @@ function itemStateOf(record: SeenItem, chain: SeenChain, now: number): ItemState
   const filterEffective: ItemState['filterEffective'] = (acts) =>
     acts.filter((act) => isEffectiveFor(act, record, chain, now));
   let signs: readonly OwnerAct[] | undefined;
-  const getSigns = () => (signs ??= filterEffective(signsOfLifeOf(chain, now)));
+  const getSigns = () => (signs ??= filterEffective(signsOfLifeOf(chain, now)).toSorted(bySigning));
   return {
     record,
     ownerId: chain.id,
@@ -67,14 +67,11 @@ function itemStateOf(record: SeenItem, chain: SeenChain, now: number): ItemState
     versions: versionsOf(record, now),
     filterEffective,
     history: (named) => historyOf(record, chain, named, now),
-    signsOfLife: () =>
-      getSigns()
-        .map(signedAt)
-        .sort((a, b) => a - b),
-    lastTrustedSign: (openedAt) =>
-      getSigns()
-        .filter((act) => signedAt(act) <= openedAt && isTrustedSince(record, act, openedAt))
-        .reduce<number | null>((last, act) => latest(last, signedAt(act)), null),
+    signsOfLife: () => getSigns().map(signedAt),
+    lastTrustedSign(openedAt) {
+      const last = getSigns().findLast((act) => signedAt(act) <= openedAt && isTrustedSince(record, act, openedAt));
+      return last === undefined ? null : signedAt(last);
+    },
   };
 }
 
@@ -156,3 +153,4 @@ const actsOf = (item: SeenItem, now: number): OwnerAct[] =>
 
 /** Neither postdating nor late delivery makes a sign of life newer (promise 5). */
 const signedAt = ({ issuedAt, receivedAt }: OwnerAct): number => Math.min(issuedAt, receivedAt);
+const bySigning = (a: OwnerAct, b: OwnerAct): number => signedAt(a) - signedAt(b);

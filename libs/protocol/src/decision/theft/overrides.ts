@@ -71,6 +71,7 @@ export const isSuspect = ({ reports }: Overridden, key: string, acceptedAt: numb
 /** When an act last stopped being covered, even if a new report has followed; null if it never did. */
 export function clearedAt({ reports }: Overridden, key: string, acceptedAt: number): number | null {
   const covering = reports.filter((each) => covers(each, key, acceptedAt));
+  if (covering.every(isStanding)) return null;
   const isClearAt = (time: number): boolean =>
     covering.every(({ signedAt, endedAt }) => signedAt > time || isReached(endedAt, time));
   return latest(
