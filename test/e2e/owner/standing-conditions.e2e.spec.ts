@@ -197,25 +197,42 @@ describe('when a take-over fails and its claim expires', () => {
   });
 });
 
-describe('when a renewal with other conditions fails', () => {
+describe('when a renewal fails', () => {
   type Owner = Awaited<ReturnType<typeof enrolled>>;
-  async function failRenewal({ device, renewal }: Owner, reached: number, change: { inheritance?: null } = {}) {
+  async function failRenewal(
+    { device, renewal }: Owner,
+    reached: number,
+    change: object = { policy: { delaySeconds: 0 } },
+  ) {
     const away = ALL.slice(reached).map((index) => `${federation.at(index).url}/v1/enrolments/stage`);
     const cut = drop(({ url }) => away.includes(url));
-    const renewing = commitRenewal(faulty(device, cut), { ...renewal, policy: { delaySeconds: 0 }, ...change });
+    const renewing = commitRenewal(faulty(device, cut), { ...renewal, ...change });
     await expect(renewing).rejects.toMatchObject({ code: 'TOO_FEW_GUARDIANS' });
     return (await readState(device)).enrolments[0]!;
   }
 
   /** Submits a renewal's policy as a change, as any guardian that received it can. */
-  async function resubmit({ policy: text, policyParcels: parcels }: Awaited<ReturnType<typeof failRenewal>>) {
+  async function resubmit(
+    { policy: text, policyParcels: parcels }: Awaited<ReturnType<typeof failRenewal>>,
+    result: object = { accepted: true },
+  ) {
     const body = JSON.stringify({ statements: [{ text, parcels }] });
     const request = { method: 'POST', headers: { 'content-type': 'application/json' }, body };
     for (const index of ALL) {
       const response = await fetch(`${federation.at(index).url}/v1/statements`, request);
-      expect(await response.json()).toMatchObject({ results: [{ accepted: true }] });
+      expect(await response.json()).toMatchObject({ results: [result] });
     }
   }
+
+  it('lets no guardian submit its conditions as a change, nor those of any second attempt', async () => {
+    const owner = await enrolled();
+    const plan = withOwnerContact(owner.hers.plan, { mail: 'ben@example.org' });
+    const refused = { accepted: false, code: 'POLICY_INVALID' };
+    await resubmit(await failRenewal(owner, 0, { plan }), refused);
+    await resubmit(await failRenewal(owner, 0, {}), refused);
+    await resubmit(await failRenewal(await enrolled(), 0), refused);
+    expect(await fetchPolicy(owner.device, owner.backupId)).toMatchObject({ ...owner.hers, number: 1 });
+  });
 
   it('signs the standing policy with a higher number when a renewal without heirs is dropped', async () => {
     const owner = await enrolled();
@@ -227,7 +244,7 @@ describe('when a renewal with other conditions fails', () => {
   it('drops it offline, and outranks it and the renewal that it replaced in the next check-up, once', async () => {
     const owner = await enrolled();
     const { device, backupId, hers } = owner;
-    const replaced = await failRenewal(owner, 0);
+    const replaced = await failRenewal(owner, 0, {});
     await failRenewal(owner, 0);
     await dropEnrolment(faulty(device, drop('/v1/')));
     expect((await readState(device)).enrolments).toEqual([]);
@@ -239,7 +256,7 @@ describe('when a renewal with other conditions fails', () => {
 
   it('outranks the policy of an abandoned renewal that was resubmitted, and does not resume it', async () => {
     const owner = await enrolled();
-    await resubmit(await failRenewal(owner, 0));
+    await resubmit(await failRenewal(owner, 0, {}));
     await time.pass(DAY);
     await checkUp(owner.device);
     expect(await fetchPolicy(owner.device, owner.backupId)).toMatchObject({ ...owner.hers, number: 3 });

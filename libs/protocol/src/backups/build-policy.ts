@@ -17,6 +17,8 @@ export interface PolicyToSign {
   readonly plan?: Plan | undefined;
   /** Set only if the owner was asked which conditions are hers. */
   readonly isChoice?: boolean | undefined;
+  /** Set if it must count only once its version is committed. */
+  readonly needsCommit?: boolean | undefined;
 }
 
 /** The default inheritance policy: anyone with the phrase may claim, under the federation's own rules. */
@@ -57,7 +59,7 @@ interface PolicyInput {
  */
 export async function buildPolicy(input: PolicyInput, rng: Rng): Promise<BuiltPolicy> {
   const { membership, ownerKey, backupId, issuedAt } = input;
-  const { number, paths, plan, isChoice } = input.policy;
+  const { number, paths, plan, isChoice, needsCommit } = input.policy;
   const { current: config } = membership;
   const key = publicKeyText(ownerKey);
   const planKey = planKeyOf(ownerKey, backupId, input.suite);
@@ -75,6 +77,7 @@ export async function buildPolicy(input: PolicyInput, rng: Rng): Promise<BuiltPo
         backupId,
         number,
         ...(isChoice === true && { isChoice }),
+        ...(needsCommit === true && { needsCommit }),
         paths,
         plan: sealed.plan,
         parcelDigests: sealed.parcelDigests,

@@ -183,6 +183,8 @@ export const policy = defineStatement('policy', 'owner', {
   number: z.int().min(1).max(1_000_000),
   /** The owner was asked which conditions are hers, and these are her answer (docs/protocol/recovery.md). */
   isChoice: z.literal(true).optional(),
+  /** It comes with a renewal and counts only from that renewal's commit, so nobody can submit it as a change. */
+  needsCommit: z.literal(true).optional(),
   paths: z
     .strictObject({ recovery: recoveryPolicy.optional(), inheritance: inheritancePolicy.optional() })
     .refine((paths) => paths.recovery !== undefined || paths.inheritance !== undefined, {

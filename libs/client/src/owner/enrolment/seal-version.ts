@@ -48,6 +48,7 @@ import { hasName, storedIdentityOf } from '../life-events/stored-identity.js';
 import { findOwnerKey, makeOwnerKey, type DeviceOwnerKey, getOwnerKey } from '../owner-key.js';
 import { buildCheckedSalt } from '../phrase-check.js';
 import { toLabel } from '../secret-label.js';
+import { boundToCommit } from './needs-commit.js';
 import { prepareForHeirs } from './policy-for-heirs.js';
 import { highestPolicyNumber, withStagedPolicies } from './staged-policies.js';
 
@@ -159,6 +160,9 @@ export async function sealVersion(
       issuedAt: now,
       unlock: inheritance.unlock,
     });
+  const policy = policyOf(version, forHeirs, numbers.policyNumber);
+  const known = state.backups.find((backup) => isSameBackup(backup, { federationId, backupId }));
+  const standing = known && { ...known, policy: numbers.replacedPolicy ?? known.policy };
   // Not awaited, so that its Argon2id call runs concurrently with those of the paths.
   const lookupId = lookupIdOf(version.identity, federation, now);
   lookupId.catch(() => undefined);
@@ -173,7 +177,7 @@ export async function sealVersion(
         paths: await withPhraseCheck(context, paths, owner, backupId, suiteOf(federation.config)),
         secrets,
         label: toLabel(version.label ?? ''),
-        policy: policyOf(version, forHeirs, numbers.policyNumber),
+        policy: standing ? await boundToCommit(policy, standing, owner) : policy,
         issuedAt: now,
       },
       context.rng,

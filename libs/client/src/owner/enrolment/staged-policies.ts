@@ -1,6 +1,6 @@
 /**
  * Remembers the policies of renewals that were never committed, until a higher one stands. Any guardian that received such
- * a policy can submit it as a change.
+ * a policy can submit it as a change, unless it `needsCommit`.
  */
 import { parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import type { DeviceState, StoredBackup, StoredEnrolment } from '../../core/index.js';

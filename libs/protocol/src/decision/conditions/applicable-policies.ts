@@ -42,8 +42,10 @@ export function applicablePolicies<P extends KnownPolicy>(
   { seconds, isLooser }: Loosening<P>,
   claimOpenedAt: number,
 ): readonly P[] {
+  // Two devices can sign the same number. The later signature wins, or a guardian could hold the earlier one back and deliver it last.
+  const signedAt = (policy: P) => (policy.replacesEarlier === false ? null : policy.body.issuedAt);
   const known = policies.toSorted(
-    (a, b) => a.body.number - b.body.number || compareTimes(replacesFrom(a), replacesFrom(b)),
+    (a, b) => a.body.number - b.body.number || compareTimes(signedAt(a), signedAt(b)) || a.receivedAt - b.receivedAt,
   );
   // A policy whose delay has passed replaces all earlier ones. Of the rest, only those received before the claim opened
   // can replace another. A node accepts few policies in that window, so the nested scan is cheap.

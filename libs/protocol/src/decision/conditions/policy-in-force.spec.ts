@@ -30,6 +30,11 @@ describe.each(EPOCHS)('the recovery policy in force in epoch $epoch', ({ members
   it('lets the owner choose a shorter delay than the federation', () => {
     expect(inForce([known(1, 0, { delaySeconds: 2 })], 1).delaySeconds).toBe(2);
   });
+  it('follows the later signature of one number, whichever policy arrives last', () => {
+    const signed = (issuedAt: number, policy: KnownPolicy) => ({ ...policy, body: { ...policy.body, issuedAt } });
+    const policies = [signed(2, known(2, 5, { delaySeconds: 20 })), signed(1, known(2, 9, { delaySeconds: 10 }))];
+    expect(inForce(policies, 100).delaySeconds).toBe(20);
+  });
   it('applies a stricter policy at once, even to an open claim', () => {
     const policies = [known(1, 0, { delaySeconds: 10 }), known(2, 5, { delaySeconds: 20, approvals: 4 })];
     expect(inForce(policies, 6)).toMatchObject({ delaySeconds: 20, approvals: 4 });

@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import {
   LIMITS,
   parseEnvelopeOf,
+  ProtocolError,
   verifyPolicy,
   type ParsedStatement,
   type VerifiedStatement,
@@ -69,7 +70,8 @@ export class PolicyHandler implements StatementHandler<'policy'> {
     policy: ParsedStatement<'policy'>,
     { origin, wire }: AcceptContext,
   ): Promise<VerifiedStatement<'policy'>> {
-    const { backupId, number, signer } = policy.body;
+    const { backupId, number, signer, needsCommit } = policy.body;
+    if (needsCommit) throw new ProtocolError('POLICY_INVALID', 'this policy counts only with its renewal');
     const versions = await this.rights.getLive(this.db, backupId, signer.key, this.clock.now());
     // A staged renewal may have other paths, and changes nothing until it is committed.
     const newest = versions.find(({ status }) => status !== 'staged') ?? versions[0];

@@ -111,7 +111,8 @@ function addAct(lists: ActLists, row: StatementRow): void {
       ...commitFactsOf(row.text),
     });
   // Only policy changes are shared. An unshared policy came with a version.
-  else if (body?.type === 'policy') lists.policies.push({ ...act, id: row.id, body, isChange: row.shared === 1 });
+  else if (body?.type === 'policy')
+    lists.policies.push({ ...act, id: row.id, body, isChange: row.shared === 1 && body.needsCommit !== true });
   else if (isTakeOver(body))
     lists.takeOvers.push({
       isUnopened: body.type === 'will-owner-key',
