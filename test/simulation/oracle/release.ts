@@ -18,7 +18,7 @@ import {
 import { counts } from './keys.js';
 import { isDisproved, isRejected, quorumAt, upheld } from './quorums.js';
 import { isDeletedFor, mustBeKept } from './retention.js';
-import { afterPause, endFrom, endOfHolds, endOfWait, releasesOf, restartOf } from './wait.js';
+import { afterPause, endFrom, endOfHolds, endOfWait, releasesOf } from './wait.js';
 import { longestWillWait, willDueAt, willKeptUntil, willsOf } from './wills.js';
 
 /** The path whose words a claimant needs. */
@@ -87,7 +87,7 @@ export function fetchableUntil(situation: Situation, claim: Claim, item: Item, v
   const { ready } = PERIODS[claim.kind];
   // A commit after the claim's original lifetime does not prolong it, or old approvals would last for ever. She is told so.
   const original = endFrom(reading, approvedAt(reading) - MARGIN);
-  const isTooLate = dateOf(anywhere, restartOf({ ...reading, bound: 'latest' }, version), 'latest') > original + ready;
+  const isTooLate = dateOf(anywhere, version.at, 'latest') > original + ready;
   return Math.min(readyAt(reading, version), isTooLate ? original : Infinity) + ready;
 }
 

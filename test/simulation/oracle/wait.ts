@@ -14,7 +14,6 @@ import {
   waitsRestartedAt,
 } from './history.js';
 import { actsOf, counts, isOfSameOwner } from './keys.js';
-import { isDeleted } from './retention.js';
 
 const HOLD = 14 * DAY;
 const PAUSE = 7 * DAY;
@@ -46,33 +45,9 @@ function periodOf(reading: Reading): number {
 export const releasesOf = (reading: Reading, { releases }: Claim): Claim['releases'] =>
   releases.filter(({ version, at }) => isOfSameOwner(reading, { key: version.key, at }));
 
-/** The last commit before which no waiting counts: the item's first, a fresh start, or one that undid an effective deletion. */
-export function restartOf(reading: Reading, version: Version): number {
-  const { owner, item, bound } = reading;
-  const versions = item.versions.filter(({ at }) => at <= version.at);
-  const releases = owner.claims.flatMap((each) => releasesOf(reading, each));
-  // Room: promise 4 restarts the wait at the first commit after a release, and can be read to do so at each later one.
-  const freshStarts = releases.flatMap((release) =>
-    versions.filter((each) => each.at > release.at).slice(0, bound === 'earliest' ? 1 : undefined),
-  );
-  const revivals = versions
-    .slice(1)
-    .filter(({ at }, before) =>
-      item.deletions.some((each) => isDeleted({ ...reading, now: at }, item, versions[before]!, each, bound)),
-    );
-  return Math.max(versions[0]!.at, lastOf([...freshStarts, ...revivals]));
-}
-
-function startOf(reading: Reading, version: Version, decidedAt: number): number {
-  const { claim, item, bound } = reading;
-  const versions = item.versions.filter(({ at }) => at <= version.at);
-  const start = dateOf(reading, Math.max(decidedAt, restartOf(reading, version)), bound);
-  if (bound === 'earliest') return start;
-  // Room: for heirs, an item may be said to exist only since it has had heirs.
-  const heirsAdded =
-    claim.kind === 'recovery' ? [] : versions.filter((_, at) => versions[at - 1]?.policy.will === null);
-  return Math.max(start, dateOf(reading, lastOf(heirsAdded), bound));
-}
+/** Every version has a whole period of its own (promise 4). */
+const startOf = (reading: Reading, version: Version, decidedAt: number): number =>
+  dateOf(reading, Math.max(decidedAt, version.at), reading.bound);
 
 /**
  * Her last sign of life before a time. `latest` includes all that may count as one.

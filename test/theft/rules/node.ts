@@ -56,14 +56,13 @@ export class Node {
     if (!this.#identities.has(id)) {
       const items = this.load(names);
       const owners = rules.deriveOwners(items, { kind, claimIds: [] }, this.now);
-      this.#identities.set(id, { items, releases: [], owners });
+      this.#identities.set(id, { items, owners });
     }
     return this.#identities.get(id)!;
   }
 
   deriveOn(claim: StoredClaim, items: StoredItem[]): rules.DerivedClaim {
-    const identity =
-      items === this.items ? this.#identityFor(claim) : { items: this.load(claim.claim.names, items), releases: [] };
+    const identity = items === this.items ? this.#identityFor(claim) : { items: this.load(claim.claim.names, items) };
     return rules.deriveClaim(claim.recordOn(items), identity, { membership, self: 1 as Unsigned, now: this.now });
   }
 

@@ -99,10 +99,13 @@ const UNCLAIMABLE = Object.freeze({
 });
 
 function historyLines(backup: CaseBackup): string[] {
-  const { deletedAt, renamedAt, isSuperseded } = backup;
+  const { deletedAt, renamedAt, isSuperseded, waitRestartedAt } = backup;
   const effect = isSuperseded ? 'only an override can undo that' : 'this claim can still open it';
   return [
     ...enrolmentLines(backup).map((line) => `    ${line}`),
+    ...(waitRestartedAt === undefined || isSuperseded
+      ? []
+      : [`    RENEWED with the owner key ${formatTime(waitRestartedAt)}, after the approval; the wait started again`]),
     ...(renamedAt === null
       ? []
       : [`    RENAMED with the owner key ${formatTime(renamedAt)}; only an override dated earlier can undo that`]),

@@ -32,6 +32,8 @@ export const caseBackup = z.object({
   approvalsNeeded: z.int(),
   /** End of this node's own wait. */
   releasableAt: timestampField.nullable(),
+  /** Set if the version was saved after the claim was approved, so that the wait started again at this time. */
+  waitRestartedAt: timestampField.optional(),
   /** When enough guardians' waits have ended for the claimant to collect it. Absent without a wait. */
   collectableAt: timestampField.optional(),
   isVetoed: z.boolean(),

@@ -87,6 +87,27 @@ describe('the mail to a claimant after a restore', () => {
   });
 });
 
+describe('the mail to a claimant after a new version', () => {
+  const renewed = (renewals: number) => ({ ...APPROVED, items: [item({ renewals, opensAt: 58 * DAY })] });
+
+  it.each(['recovery', 'inheritance'] as const)('says why a %s has a new date', (kind) => {
+    const found = findClaimantStep({ ...OPEN, ...renewed(1), kind }, 31 * DAY);
+    expect(found).toMatchObject({ event: 'renewed', date: 58 * DAY });
+  });
+
+  it('says again that the backup is ready, but only for a few versions', () => {
+    const keys = [0, 1, 3, 4].map((count) => keyOf(renewed(count), 59));
+    expect(keys).toEqual(['ready/1', 'ready/1/new/1', 'ready/1/new/3', 'ready/1/new/3']);
+  });
+
+  it('gives a pause or another backup as the reason for their own dates', () => {
+    const eventOf = (changes: Partial<ClaimantFacts>) =>
+      findClaimantStep({ ...OPEN, ...renewed(1), ...changes }, 0)?.event;
+    expect(eventOf({ wasPaused: true })).toBe('paused');
+    expect(eventOf({ items: [...renewed(1).items, item({ backupId: 'b' })] })).toBe('waiting');
+  });
+});
+
 describe('the mail to a claimant after a reshare for theft', () => {
   const voided = { ...APPROVED, voidedIn: 3 };
 

@@ -27,6 +27,8 @@ export const CLAIMANT_EVENTS = [
   'waiting',
   /** The wait ends later than first reported. */
   'extended',
+  /** The owner key has saved a new version, for which the wait started again. */
+  'renewed',
   /** Someone has objected, which adds a week to the wait. */
   'paused',
   /** The guardians have restarted all waits, including this one. */
@@ -59,6 +61,8 @@ export interface ClaimantItem {
   readonly opensAtBeforeBounce?: number | undefined;
   readonly expiresAt: number;
   readonly isOpened: boolean;
+  /** How many new versions have restarted its wait. */
+  readonly renewals?: number;
 }
 
 /** What one node would tell the claimant. It must hold nothing that a claim query withholds. */
@@ -116,7 +120,7 @@ export interface ClaimantStep {
   readonly total: number;
 }
 
-/** How often one event can repeat, for further items or holds. */
+/** How often one event can repeat, for further items, holds or versions. */
 const MAX_REPEATS = 3;
 const LAST_WEEK_MS = LIMITS.lastNoticeSeconds * 1000;
 
@@ -128,17 +132,9 @@ const MISSING: ReadonlyMap<string | null, ClaimantEvent> = new Map([
   ['NOT_APPROVED', 'missing-approvals'],
 ]);
 
-/** The steps whose date follows from the end of a wait. */
-const DATED_BY_WAIT: readonly ClaimantEvent[] = [
-  'waiting',
-  'paused',
-  'extended',
-  'ready',
-  'expiring',
-  'will-waiting',
-  'will-ready',
-  'will-expiring',
-];
+/** The steps whose date follows from the end of a backup's wait, and from that of any wait. */
+const DATED_BY_BACKUP: readonly ClaimantEvent[] = ['waiting', 'paused', 'extended', 'renewed', 'ready', 'expiring'];
+const DATED_BY_WAIT: readonly ClaimantEvent[] = [...DATED_BY_BACKUP, 'will-waiting', 'will-ready', 'will-expiring'];
 
 type StepDetails = Partial<Pick<ClaimantStep, 'date' | 'count' | 'total'>> & { readonly repeat?: number };
 
@@ -155,7 +151,7 @@ function step(event: ClaimantEvent, { repeat, ...details }: StepDetails = {}): C
  */
 export function findClaimantStep(facts: ClaimantFacts, now: number): ClaimantStep | null {
   const found = findUsualStep(facts, now);
-  return found && afterRestart(afterTheft(afterObjection(found, facts), facts), facts);
+  return found && afterRestart(afterTheft(afterRenewal(afterObjection(found, facts), facts), facts), facts);
 }
 
 /** A pause outdates the dates in earlier mail, so those steps are sent once more, and a wait's mail says why (promise 10). */
@@ -164,6 +160,16 @@ function afterObjection(found: ClaimantStep, { wasPaused = false, holds }: Claim
   if (found.event !== 'waiting' && found.event !== 'extended') return { ...found, key: `${found.key}/paused` };
   const { key } = step('paused', { repeat: holds });
   return { ...found, event: 'paused', key: found.key.endsWith('/longer') ? `${key}/longer` : key };
+}
+
+/** A new version outdates the dates in earlier mail, and may close a backup that was ready (promise 10). */
+function afterRenewal(found: ClaimantStep, { items }: ClaimantFacts): ClaimantStep {
+  const count = items.reduce((sum, { renewals = 0 }) => sum + renewals, 0);
+  if (count === 0 || !DATED_BY_BACKUP.includes(found.event)) return found;
+  const isWait = found.event === 'waiting' || found.event === 'extended';
+  const isCause = isWait && items.some(({ opensAt, renewals = 0 }) => renewals > 0 && opensAt === found.date);
+  const key = `${found.key}/new/${String(Math.min(count, MAX_REPEATS))}`;
+  return { ...found, event: isCause ? 'renewed' : found.event, key };
 }
 
 /** A claim that has lost its approvals goes through its steps again, and the first one says why (promise 7). */
@@ -180,7 +186,7 @@ function afterRestart(found: ClaimantStep, facts: ClaimantFacts): ClaimantStep |
   if (facts.afterRestore === 'paused') return null;
   // The dates of earlier mail no longer hold, so each step that has one is sent again.
   const isWait =
-    found.event === 'waiting' || found.event === 'paused' || (found.event === 'extended' && facts.kind === 'recovery');
+    ['waiting', 'paused', 'renewed'].includes(found.event) || (found.event === 'extended' && facts.kind === 'recovery');
   // Operators restart all waits one after another, so only the day is likely to be the same on every node.
   const day = String(Math.floor(facts.afterRestore / 86_400_000));
   return { ...found, event: isWait ? 'restarted' : found.event, key: `${found.key}/afresh/${day}` };

@@ -51,9 +51,9 @@ describe('the status of each item', () => {
     const story = new Story().enrol('a').enrol('b').enrol('c').delete('a').delete('b').wait(30);
     const claim = story.heirs();
     story.delete('c').wait(29).renew('c').wait(11).undatedOverride('b', 'phone', null, 90);
-    expect(statusesOf(claim)).toEqual({ b1: 'releasable', c2: 'releasable' });
+    expect(statusesOf(claim)).toEqual({ b1: 'releasable', c2: 'waiting' });
     story.renew('a').wait(1).renew('a');
-    expect(claim.outlook()).toMatchObject({ a3: 100, c2: 60 });
+    expect(claim.outlook()).toMatchObject({ a3: 101, c2: 89 });
   });
 
   it('is vetoed for a deleted will whose claim she has stopped', () => {

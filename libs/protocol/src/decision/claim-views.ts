@@ -1,7 +1,8 @@
 /** Selects from a derived claim what its claimant and its owners are shown (promise 10). */
-import { compareTimes, isReached } from '../times.js';
+import { compareTimes, earliest, isReached } from '../times.js';
 import { isAtStake, type ClaimedVersion } from './claimed-versions.js';
 import type { DerivedClaim } from './derive-claim.js';
+import { commitOf } from './owner/records.js';
 import type { BackupState } from './status/backup-state.js';
 import { hasExpiredFor, type ClaimState } from './status/claim-state.js';
 import type { ClaimedWill } from './wills.js';
@@ -40,6 +41,14 @@ export function itemsAtStake<V extends ClaimedVersion>(versions: readonly V[]): 
   const isNews = ({ isClaimable, overriddenAt, state }: V): boolean =>
     isClaimable || overriddenAt !== null || state.status === 'released' || state.status === 'vetoed';
   return [...items.values()].filter((item) => isAtStake(item) && isNews(item));
+}
+
+/** Whether a version's wait began with its own commit, because it replaced an earlier one after the claim was approved. */
+export function hasRestartedWait({ approvedAt }: ClaimState, version: ClaimedVersion): boolean {
+  const { state, committedAt, backupVersion, record } = version;
+  if (approvedAt === null || backupVersion === 1 || state.waitingSince !== committedAt) return false;
+  // A node that was offline waits from when it received the commit, which the owner may have signed long before.
+  return earliest(committedAt, commitOf(record, version)?.committedAt) > approvedAt;
 }
 
 /** The status of a claim on one item. A claim that has opened one item can end for the others. */

@@ -5,7 +5,6 @@ import type { Path } from '../statements/fields.js';
 import { earliest, latest } from '../times.js';
 import type { HeirsTerms } from './conditions/heirs-terms.js';
 import { heirsVersionState, termsForHeirs } from './heirs-version.js';
-import { findRevivedAt } from './owner/deletions.js';
 import { isCommittedAfter, versionNumberOf, type Opening } from './owner/fresh-start.js';
 import { summaryOf, type ItemState, type OwnerState, type VersionSummary } from './owner/owner-state.js';
 import type { ClaimRecord } from './owner/records.js';
@@ -29,6 +28,7 @@ import { claimedPath, claimRules, type ClaimKind } from './votes/claim-rules.js'
 /** One version under one claim. */
 export interface ClaimedVersion extends VersionSummary, Pick<Target, 'on' | 'path'> {
   readonly state: BackupState;
+  readonly committedAt: number;
   /** The conditions for heirs; null for a recovery. */
   readonly terms: HeirsTerms | null;
   /** `policies`, with those from after the certified death marked as pending. Explain `terms` from these. */
@@ -87,8 +87,6 @@ export function isOpenTo(
 /** A claim's past dealings with one owner. */
 interface ClaimHistory {
   readonly claim: ClaimRecord;
-  /** The openings of the owner's items, by any claim. */
-  readonly openings: readonly Opening[];
   /** The openings by this claim, or by one that it continues. */
   readonly ownOpenings: readonly Opening[];
   /** The openings that are releases to this claim. */
@@ -112,7 +110,7 @@ export function versionsUnder(
   const ownOpenings = openings.filter(({ claimId }) => lineage.has(claimId));
   const releases = openings.filter(({ claimId, isReleased }) => claimId === claim.claimId && isReleased);
   const lastDay = claim.heirs === undefined ? null : findLastDay(claim);
-  const history = { claim, openings, ownOpenings, releases, lastDay, installedKeys: keysInstalledBy(claim, owner) };
+  const history = { claim, ownOpenings, releases, lastDay, installedKeys: keysInstalledBy(claim, owner) };
   return owner.items.flatMap((item) =>
     item.versions
       .filter(({ manifestId }) => claim.covers.has(manifestId))
@@ -153,6 +151,7 @@ function deriveClaimedVersion(
     unclaimable,
     renamedAt: renaming?.version === version ? renaming.at : null,
     state: derived.state,
+    committedAt: version.committedAt,
     terms: derived.terms,
     markedPolicies: withLatePoliciesPending(item.record, version, history.lastDay).policies,
     overriddenAt: overrideFor(item, claim),
@@ -218,8 +217,8 @@ function mayFetchAgain({ item: { record }, version }: ItemVersion, history: Clai
 }
 
 /**
- * The time before which a version's waiting period does not start, however early the claim was approved; null if only the
- * approvals matter. An ordinary renewal does not restart a wait.
+ * Every claim waits a whole period for each new version, however early it was approved (promise 4). The owner may have put a
+ * new secret into it without knowing of the claim. Null if only the approvals matter.
  */
 function earliestWaitStart(subject: ItemVersion, history: ClaimHistory): number | null {
   const { item, version } = subject;
@@ -227,13 +226,12 @@ function earliestWaitStart(subject: ItemVersion, history: ClaimHistory): number 
   if (isBarredByFreshStart(subject, history)) return null;
   // Promise 2: a continuation inherits no waiting from the time in which the version was hidden.
   if (version.fallback !== null && !isOpenedBeforeFallback(history.claim, version)) return version.fallback.since;
-  // Promise 4: after a release to one claim, other claims wait a whole period for each version committed since.
-  if (history.openings.some((opening) => isCommittedAfter(version, item, opening))) return version.committedAt;
-  // Promise 2: a wait starts once the item exists, or exists again after a deletion.
-  const revivedAt = findRevivedAt(item.record, version);
-  // The heirs' wait starts with the guardians' match, which already implies that the item exists.
-  if (history.claim.heirs !== undefined) return latest(revivedAt, findDisputeEnd(item.record));
-  return latest(item.enrolledAt, revivedAt);
+  // Promise 7: a thief who keeps renewing delays a claim only until its permission voids his versions.
+  const renewals = item.versions
+    .filter(({ isVoid, backupVersion }) => !isVoid && backupVersion > 1 && backupVersion <= version.backupVersion)
+    .map(({ committedAt }) => committedAt);
+  // The heirs' wait starts with the guardians' match, which already implies that the first version exists.
+  return latest(...renewals, history.claim.heirs === undefined ? item.enrolledAt : findDisputeEnd(item.record));
 }
 
 /**

@@ -164,19 +164,6 @@ describe('an inheritance claim', () => {
     expect(claim.outlook().a1).toBe(30);
   });
 
-  it.each([
-    ['without an inheritance path', 7, { recovery: {} }],
-    ['with an inheritance path', 30, willFor()],
-  ])('waits again for a backup %s only if it is renewed %i days or more after its deletion', (_, days, paths) => {
-    const opensAfterRenewalOn = (day: number) => {
-      const story = new Story().enrol('a').renew('a', paths).delete('a').wait(2);
-      const claim = story.claim().approve();
-      story.wait(day - 2).renew('a');
-      return claim.outlook().a3;
-    };
-    expect([days - 1, days].map(opensAfterRenewalOn)).toEqual([3, days + 1]);
-  });
-
   it('leaves time to object if an erased backup is renewed under an approved claim', () => {
     const story = new Story().enrol('a', 'phone', { recovery: {} }).delete('a').wait(8).erase('a');
     const claim = story.claim().approve();
@@ -215,11 +202,11 @@ describe('a continuation', () => {
     expect(claim.match().version('a1').state.heirs?.earlier !== null).toBe(isTaken);
   });
 
-  it('keeps the waiting time of an item that was renewed after the earlier claim', () => {
+  it('waits for an item that was renewed after the earlier claim from that renewal, and not from its own certificate', () => {
     const story = new Story().enrol('a');
     const first = story.heirs();
     first.changes = { covers: new Set(['a1']) };
-    expect(story.wait(20).renew('a').heirs(first).outlook().a2).toBe(30);
+    expect(story.wait(20).renew('a').wait(5).heirs(first).outlook().a2).toBe(50);
   });
 
   it('inherits nothing from a vetoed claim whose warning bounced', () => {

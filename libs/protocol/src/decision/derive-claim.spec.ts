@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { FIRST } from '../membership/members.fixture.js';
+import { hasRestartedWait } from './claim-views.js';
 import { DAY, START, Story, willFor } from './story.fixture.js';
 
 const VETOED = 'CLAIM_VETOED';
@@ -116,15 +117,6 @@ describe('promise 2: time to object', () => {
     expect(claim.outlook()).toEqual({ a1: EXPIRED, b1: 32, c1: 31, d1: EXPIRED, e1: 33.5 });
   });
 
-  it('restarts a wait for a renewal only if that brings the item under the claimed name', () => {
-    const story = new Story().enrol('a');
-    const claim = story.claim().approve();
-    story.wait(5).renew('a').erase('a1');
-    expect(claim.outlook()).toEqual({ a2: 1 });
-    story.item('a').renamedAfter = 1;
-    expect(claim.outlook()).toEqual({ a2: 6 });
-  });
-
   it('lets a continuation inherit a late warning, but no vetoed, rejected or bounced waiting', () => {
     const outlookAfter = (event: (first: ReturnType<Story['heirs']>) => unknown) => {
       const story = twoItems();
@@ -209,20 +201,56 @@ describe('promise 3: a veto is final', () => {
 });
 
 describe('promise 4: a fresh start', () => {
+  it('makes every claim wait a whole period for each new version, and for no other item', () => {
+    const story = twoItems();
+    const [recovery, heirs] = [story.claim().approve(), story.heirs()];
+    story.wait(28).renew('a');
+    expect(recovery.outlook()).toEqual({ a1: SUPERSEDED, a2: 29, b1: 1 });
+    expect(heirs.outlook()).toEqual({ a1: SUPERSEDED, a2: 58, b1: 30 });
+    expect(recovery.derive().state.expiresAt).toBe(START + 59 * DAY);
+    story.wait(2).renew('a');
+    expect([recovery.outlook().a3, heirs.outlook().a3]).toEqual([31, 60]);
+  });
+
+  it('opens nothing that follows the original expiry, however often renewals have prolonged the claim', () => {
+    const story = new Story().enrol('a');
+    const claim = story.claim().approve();
+    story.wait(30).renew('a').wait(2).renew('a').wait(1);
+    expect(claim.outlook().a3).toBe(EXPIRED);
+  });
+
+  it('lets no void version restart the wait of a claim that has a permission', () => {
+    const story = new Story().enrol('a', 'phone', delayOf(5)).wait(1);
+    const hers = story.claim().approve().override('phone', START + 1);
+    story.wait(4).renew('a');
+    expect(hers.version('a2').state.waitingSince).toBe(story.now);
+    story.wait(3).renew('a');
+    expect(hers.outlook()).toEqual({ a1: 6, a2: 6, a3: 6 });
+  });
+
+  it('shows a restart only for a version that replaced another after the approval', () => {
+    const story = new Story().enrol('a').renew('a').enrol('late');
+    const claim = story.wait(1).claim().approve();
+    story.wait(1).renew('a').enrol('b').renew('late');
+    Object.assign(story.item('late').commits[1]!, { committedAt: START });
+    const { state, versions } = claim.derive();
+    expect(versions.filter((each) => hasRestartedWait(state, each)).map((each) => each.manifestId)).toEqual(['a3']);
+  });
+
   it('keeps later versions from the claim and its continuations, and makes others wait again', () => {
     const story = twoItems().enrol('z', 'stranger');
     const [claim, rival] = [story.heirs(), story.heirs()];
     story.wait(30);
     claim.open('a1');
     story.renew('a').wait(1).renew('b').renew('z').erase('a1').erase('b1').erase('z1');
-    expect(claim.outlook()).toEqual({ a2: SUPERSEDED, b2: SUPERSEDED, z2: 30 });
+    expect(claim.outlook()).toEqual({ a2: SUPERSEDED, b2: SUPERSEDED, z2: 61 });
     expect(claim.version('b2').unclaimable).toBe('after-release');
-    expect(story.heirs(story.heirs(claim)).outlook()).toEqual({ a2: SUPERSEDED, b2: SUPERSEDED, z2: 38 });
-    expect(rival.outlook()).toEqual({ a2: 60, b2: 61, z2: 30 });
+    expect(story.heirs(story.heirs(claim)).outlook()).toEqual({ a2: SUPERSEDED, b2: SUPERSEDED, z2: 61 });
+    expect(rival.outlook()).toEqual({ a2: 60, b2: 61, z2: 61 });
   });
 
   it.each([
-    { by: [2, 3, 4], opens: 1, status: 'approved' },
+    { by: [2, 3, 4], opens: 3, status: 'approved' },
     { by: ['claimant', 2, 2, 3], opens: SUPERSEDED, status: 'approved' },
     { by: ['claimant', 2, 3, 4], opens: SUPERSEDED, status: 'released' },
     { by: ['claimant', 'self'], opens: SUPERSEDED, status: 'released' },

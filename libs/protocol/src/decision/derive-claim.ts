@@ -39,8 +39,6 @@ export interface DerivedClaim {
 /** A node's records of the claimed identity. */
 export interface IdentityRecord {
   readonly items: readonly ItemRecord[];
-  /** Releases of these items to any claim. They matter only if a version was committed after the claim opened. */
-  readonly releases: readonly ReleaseRecord[];
   /** `deriveOwners` of the items at the viewpoint's time and with empty `claimIds`, if several claims share it. */
   readonly owners?: readonly OwnerState[];
 }
@@ -106,12 +104,12 @@ function withEarlierExpiry(claim: ClaimRecord, identity: IdentityRecord, viewpoi
 }
 
 /** A backup's take-over shows that the claimant opened it, as a release does (promise 4). A will's take-over does not. */
-function evidenceOfOpenings(claim: ClaimRecord, { items, releases }: IdentityRecord): ReleaseRecord[] {
+function evidenceOfOpenings(claim: ClaimRecord, { items }: IdentityRecord): ReleaseRecord[] {
   const takeOvers = items
     .flatMap(takeOversOf)
     .filter(({ isUnopened }) => isUnopened !== true)
     .map((each) => ({ ...each, by: 'claimant' as const }));
-  return [...lineageOf(claim).flatMap((each) => each.releases), ...releases, ...takeOvers];
+  return [...lineageOf(claim).flatMap((each) => each.releases), ...takeOvers];
 }
 
 /** The release of an item that was erased before this node joined counts for every owner under the name (promise 4). */

@@ -37,7 +37,6 @@ export class History {
   readonly warnedAt = new Map<string, number>();
   openedAt = Infinity;
   /** When any other claim first opened an item. */
-  recoveredAt = Infinity;
   shortenedAt = Infinity;
 
   constructor(kind: ClaimKind, events: readonly string[] = []) {
@@ -97,7 +96,11 @@ export class History {
     if (this.isHeirs && !this.stands(version) && siblings.some(this.stands)) return null;
     const certifiedAt = Math.max(this.approvedAt, matchedAt);
     // Promises 2 and 4
-    const start = Math.max(certifiedAt, enrolledAt, version.at > this.recoveredAt ? version.at : 0);
+    const start = Math.max(
+      certifiedAt,
+      enrolledAt,
+      ...siblings.filter((each) => each.at <= version.at && this.stands(each)).map(({ at }) => at),
+    );
     const warnedAt = this.isHeirs ? (this.warnedAt.get(version.item) ?? Infinity) : start;
     const end = Math.max(start + period, Math.min(start + 2 * period, warnedAt + period));
     // Promise 5
@@ -186,7 +189,7 @@ export const EVENTS: Record<string, { can(h: History): boolean; play(h: History)
     can: () => true,
     play(h) {
       h.key = `after ${h.key}`;
-      h.recoveredAt = Math.min(h.recoveredAt, h.sign().at);
+      h.sign();
       h.story.recover('a', h.key);
     },
   },
@@ -226,7 +229,6 @@ export const EVENTS: Record<string, { can(h: History): boolean; play(h: History)
     can: (h) => h.story.claimCount === 1,
     play(h) {
       h.claim = h.story.claim(h.claim.kind);
-      h.recoveredAt = Math.min(h.recoveredAt, h.openedAt);
       Object.assign(h, { approvers: [], vetoes: [], matchedAt: new Map(), warnedAt: new Map() });
       [h.askedAt, h.openedAt] = [h.today, Infinity];
       if (h.today >= h.shortenedAt + h.days.loosening) h.days = { ...h.days, period: h.days.shorter };

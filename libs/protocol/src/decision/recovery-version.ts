@@ -29,7 +29,7 @@ export function recoveryVersionState(
   };
 }
 
-/** A recovery's wait, after a new item, a fresh start, a pause or the guardians' restart of all waits (promises 2, 4 and 11). */
+/** A recovery's wait, after a new version, a pause or the guardians' restart of all waits (promises 2, 4 and 11). */
 export function restartedState(
   { pause, ...facts }: BackupFacts,
   committedAt: number | null,

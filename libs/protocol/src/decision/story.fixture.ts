@@ -317,9 +317,9 @@ export class Claim {
   }
 
   derive(record = this.record): DerivedClaim {
-    const { releases, membership, self, now } = this.story;
+    const { membership, self, now } = this.story;
     const items = [...this.story.items.values()];
-    return deriveClaim(record, { items, releases }, { membership, self: self as Unsigned, now });
+    return deriveClaim(record, { items }, { membership, self: self as Unsigned, now });
   }
 
   version = (manifestId: string): ClaimedVersion =>

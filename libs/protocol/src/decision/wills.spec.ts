@@ -385,7 +385,7 @@ describe('a will that nobody has opened', () => {
     const story = new Story().enrol('seed').enrol('will', 'phone', will());
     const heirs = story.heirs();
     takeOver(story, 'new').wait(5).renew('seed');
-    expect(heirs.outlook().seed2).toBe(30);
+    expect(heirs.outlook().seed2).toBe(36);
   });
 
   it('keeps its newest version current if an older one was taken over unopened', () => {

@@ -84,6 +84,11 @@ function BackupRow({ caseView, backup }: Props): React.JSX.Element {
         </Group>
         {isDisputed ? <DisputeNotice of="item" overriddenAt={backup.overriddenAt} /> : null}
         <HeirsMissing caseView={caseView} backup={backup} />
+        {backup.waitRestartedAt === undefined || backup.isSuperseded ? null : (
+          <Alert color="yellow" icon={<Icon name="clock" />}>
+            {t('backup.waitRestarted', { time: format.time(backup.waitRestartedAt) })}
+          </Alert>
+        )}
         {!isInReach(backup) ? (
           <Text size="sm">{t(why === 'replaced' ? 'backup.supersededText' : 'backup.afterReleaseText')}</Text>
         ) : null}

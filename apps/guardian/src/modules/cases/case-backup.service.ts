@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { CaseView } from '@wardkeep/operator';
-import { findCarriedPolicy, guessesLeft, type OverrideScope } from '@wardkeep/protocol/internal';
+import { findCarriedPolicy, guessesLeft, hasRestartedWait, type OverrideScope } from '@wardkeep/protocol/internal';
 import { Database } from '../../platform/database/index.js';
 import { PlanService } from '../backups/policies/plan.service.js';
 import { BackupPartRepository } from '../backups/storage/backup-part.repository.js';
@@ -79,6 +79,7 @@ export class CaseBackupService {
       status: state.status,
       approvalsNeeded: state.approvalsNeeded,
       releasableAt: state.releasableAt,
+      ...(hasRestartedWait(snapshot.state, backup) && { waitRestartedAt: backup.committedAt }),
       collectableAt: this.dates.find(snapshot, backup)?.at,
       isVetoed: state.status === 'vetoed',
       ...(state.status === 'vetoed' && backup.isDisputed && { isDisputed: true }),

@@ -84,7 +84,7 @@ function findContinuedClaim(facts: HeirsFacts, heir: string | null, certifiedAt:
   return isContinued(earlier, heir, certifiedAt) ? earlier : null;
 }
 
-/** The owner's fresh start restarts the wait (promise 4), and guardians can restart all waits (promise 11). */
+/** A new version restarts the wait (promise 4), and guardians can restart all waits (promise 11). */
 function waitingAfterRestart({ waitsFrom, restarts = [], ...facts }: HeirsFacts & WaitingFacts): {
   readonly waiting: Waiting;
   readonly restartedAt: number | null;

@@ -158,7 +158,7 @@ function reasonToWait(until: number, delayUntil: number, silentAt: number | null
 /** A continuation inherits the time that the earlier claim has waited (promise 2). */
 const firstCertifiedAt = ({ since, earlier }: WaitingFacts): number => earliest(since, earlier?.since);
 
-/** The period starts with the certificate, or again with the owner's fresh start (promises 2 and 4). */
+/** The period starts with the certificate, or again with a new version (promises 2 and 4). */
 const periodStart = (facts: WaitingFacts): number => latest(firstCertifiedAt(facts), facts.waitsFrom);
 
 /**

@@ -1,6 +1,5 @@
 /** Which of the owner's deletions count for a version. Times are milliseconds since 1970. */
-import type { PerPath } from '../../statements/fields.js';
-import { earliest, latest } from '../../times.js';
+import { earliest } from '../../times.js';
 import { deletionCovers } from './backup-history.js';
 import {
   commitOf,
@@ -12,7 +11,6 @@ import {
   type TakeOverAct,
   type VersionRecord,
 } from './records.js';
-import { deletionTakesEffectAt } from './version-rules.js';
 
 /** Whether a deletion is about this version, and not only about earlier ones. */
 export function isCoveredBy(
@@ -68,23 +66,4 @@ export function deletionTimesOf(item: SeenItem, version: VersionRecord, now: num
 function acceptedAt({ issuedAt, receivedAt }: OwnerAct, { source }: VersionRecord): number {
   const wasCopied = 'copiedAt' in source && receivedAt <= source.copiedAt;
   return wasCopied ? earliest(issuedAt, receivedAt) : receivedAt;
-}
-
-/** When a commit up to this version last undid a deletion that had already taken effect; null if none did. */
-export function findRevivedAt(item: ItemRecord, { backupVersion }: VersionRecord): number | null {
-  const times = item.commits.filter((each) => each.backupVersion <= backupVersion).map(({ receivedAt }) => receivedAt);
-  const revivals = item.deletions.map(({ receivedAt }) => {
-    const renewedAt = earliest(...times.filter((at) => at > receivedAt));
-    const effectiveAt = deletionTakesEffectAt(receivedAt, { paths: pathsAt(item, receivedAt) });
-    return renewedAt !== null && renewedAt >= effectiveAt ? renewedAt : null;
-  });
-  return latest(...revivals);
-}
-
-/** The paths of the version that was newest at a time. They come from its policy, because the version may be erased. */
-function pathsAt({ commits, policies }: ItemRecord, time: number): PerPath<unknown> {
-  const [newest] = commits
-    .filter(({ receivedAt }) => receivedAt <= time)
-    .sort((a, b) => b.backupVersion - a.backupVersion);
-  return policies.find(({ id }) => id === newest?.policyId)?.body.paths ?? {};
 }

@@ -160,8 +160,10 @@ export interface HeirsRecord {
 export const isVoid = (item: Overridden, key: string, acceptedAt: number, now: number): boolean =>
   isReached(voidFrom(item, key, acceptedAt), now);
 
-export const commitOf = ({ commits }: ItemRecord, { manifestId }: VersionRecord): CommitAct | undefined =>
-  commits.find((commit) => commit.manifestId === manifestId);
+export const commitOf = (
+  { commits }: ItemRecord,
+  { manifestId }: Pick<VersionRecord, 'manifestId'>,
+): CommitAct | undefined => commits.find((commit) => commit.manifestId === manifestId);
 
 /** The receipts give the real time of a commit that reached this node late. */
 export const madeAt = (item: ItemRecord, version: VersionRecord): number =>

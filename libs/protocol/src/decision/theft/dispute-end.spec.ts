@@ -63,7 +63,7 @@ describe('a permission', () => {
     const story = robbed().enrol('b');
     const [without, other, own] = [story.claim().approve(), report(story, 20, ['a']), report(story, 20, ['a'])];
     const viewpoint = { membership: story.membership, self: 1 as Unsigned, now: story.now };
-    const shared = { items: [...story.items.values()], owners: [], releases: [] };
+    const shared = { items: [...story.items.values()], owners: [] };
     const counts = [without, other, own].map(({ record }) => deriveClaim(record, shared, viewpoint).versions.length);
     expect(counts).toEqual([0, 2, 2]);
   });

@@ -163,7 +163,7 @@ it('derives owners again for a claim with a permission, although others share th
   const items = [...story.items.values()];
   const owners = deriveOwners(items, { kind: 'recovery', claimIds: [] }, story.now);
   const viewpoint = { membership: story.membership, self: 1 as Unsigned, now: story.now };
-  expect(deriveClaim(claim.record, { items, owners, releases: [] }, viewpoint).versions[0]!.vetoedBy).toEqual([]);
+  expect(deriveClaim(claim.record, { items, owners }, viewpoint).versions[0]!.vetoedBy).toEqual([]);
 });
 
 describe('nothing is erased of an item', () => {

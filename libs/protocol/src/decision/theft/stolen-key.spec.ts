@@ -284,7 +284,7 @@ describe('an exclusion of heirs on day 20', () => {
   });
 });
 
-it('starts the heirs’ wait again once, when her renewal replaces the thief’s version', () => {
+it('starts the heirs’ wait again when her renewal replaces the thief’s version', () => {
   const story = stolen().wait(40).renew('a', HERS);
   override(story);
   story.wait(7).item('a').ownerKey = 'new';
@@ -292,5 +292,5 @@ it('starts the heirs’ wait again once, when her renewal replaces the thief’s
   story.wait(40).renew('a', HERS);
   expect(claim.outlook().a3).toBe(137);
   story.wait(5).renew('a', HERS);
-  expect(claim.outlook().a4).toBe(137);
+  expect(claim.outlook().a4).toBe(142);
 });

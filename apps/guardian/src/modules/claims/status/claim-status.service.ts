@@ -9,7 +9,6 @@ import {
   lineageOf,
   parseGuardianIndex,
   type ClaimRecord,
-  type ReleaseRecord,
   deriveOwners,
   isFinalClaimStatus,
   mayLackStatements,
@@ -37,7 +36,6 @@ interface Batch {
 }
 
 interface StoredIdentity extends Awaited<ReturnType<OwnerRecordService['read']>> {
-  readonly releases: readonly ReleaseRecord[];
   readonly owners: ReturnType<typeof deriveOwners>;
   /** The time for which `owners` was derived. */
   readonly now: number;
@@ -216,11 +214,11 @@ export class ClaimStatusService {
 
   async #readIdentity(
     reader: Reads,
-    { record, tags, rows, self, filter }: OwnRecord,
+    { record, tags, rows, filter }: OwnRecord,
     batch?: Batch,
   ): Promise<StoredIdentity> {
     const { claimIds, identities }: Batch = batch ?? { claimIds: [record.claimId], identities: new Map() };
-    // A batch is only shown, and releases to other claims change nothing that is shown of an ended one.
+    // A batch is only shown, and erased backups change nothing that is shown of an ended claim.
     const isPast =
       batch !== undefined && isFinalClaimStatus(record.stored.status) && record.stored.expiresAt < this.clock.now();
     const openedAt = Math.min(...lineageOf(record).map((each) => each.openedAt));
@@ -228,7 +226,7 @@ export class ClaimStatusService {
     // Erased backups matter only for their releases, vetoes and signs of life, so most recoveries skip them.
     const formerTags =
       hasNewVersion || record.vetoes.length > 0 || (record.heirs ?? record.wills) !== undefined ? tags : [];
-    const key = [record.kind, hasNewVersion, ...formerTags.map(encodeBase64url), ...record.covers].join();
+    const key = [record.kind, ...formerTags.map(encodeBase64url), ...record.covers].join();
     const known = identities.get(key);
     if (known !== undefined) return known;
     const subjects = [
@@ -239,10 +237,9 @@ export class ClaimStatusService {
       this.owners.read(reader, rows, record.kind, formerTags, filter),
       rows.length === 0 ? new Set<string>() : this.pending.findLocked(reader, subjects),
     ]);
-    const releases = hasNewVersion ? await this.owners.listReleases(reader, stored.items) : [];
     const now = this.clock.now();
     const owners = deriveOwners(stored.items, { kind: record.kind, claimIds: [] }, now);
-    const identity = { locked, owners, now, releases: releases.map((row) => releaseRecordOf(row, self)), ...stored };
+    const identity = { locked, owners, now, ...stored };
     identities.set(key, identity);
     return identity;
   }

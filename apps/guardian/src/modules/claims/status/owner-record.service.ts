@@ -23,13 +23,7 @@ import {
 import { OwnerHistoryRepository } from '../../backups/storage/owner-history.repository.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { StatementRepository, type StatementRow } from '../../statements/statement.repository.js';
-import {
-  isUnreadable,
-  itemRecordOf,
-  RELEASE_TYPES,
-  ownerActOf,
-  findDropped,
-} from '../../backups/storage/item-records.js';
+import { isUnreadable, itemRecordOf, ownerActOf, findDropped } from '../../backups/storage/item-records.js';
 import { groupByBackup, isRowIntact } from '../../backups/storage/stored-backup.js';
 import { OverrideRecordService } from './override-record.service.js';
 import { OwnerFocus } from './owner-focus.js';
@@ -129,17 +123,6 @@ export class OwnerRecordService {
     const known = groupByBackup(await this.backups.listOwnerKeys(reader, [...new Set(others)]));
     const unknown = new Set(others.filter((id) => !known.has(id)));
     return acts.map((act) => ({ isUnplaced: unknown.has(act.backupId), ...act }));
-  }
-
-  /** The releases of any version of these backups, to any claim. */
-  async listReleases(reader: Reads, items: readonly ItemRecord[]): Promise<StatementRow[]> {
-    const ids = items.flatMap(({ commits }) => commits.map(({ manifestId }) => manifestId));
-    const found: StatementRow[] = [];
-    for (let at = 0; at < ids.length; at += IDS_PER_QUERY)
-      found.push(
-        ...(await this.statements.list(reader, { manifest_id: ids.slice(at, at + IDS_PER_QUERY) }, RELEASE_TYPES)),
-      );
-    return found;
   }
 
   /** As {@link read}, and derives the state of each backup, by id, as its owner's device sees it. */

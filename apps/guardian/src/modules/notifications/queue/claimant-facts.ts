@@ -13,6 +13,7 @@ import {
   visibleWills,
   willStatusOf,
   hasRecordGap,
+  hasRestartedWait,
   memoryOf,
 } from '@wardkeep/protocol/internal';
 import { isPauseShown } from '../../claims/pause/objections.js';
@@ -31,7 +32,7 @@ export function claimantFactsOf(snapshot: ClaimSnapshot, now: number): ClaimantF
   const isReal = claim.practice === 0 && claim.identity_status === 'matches' && claim.erased_at === null;
   const shown = isApproved ? shownBackups(snapshot, now) : [];
   // An override can leave a backup with several claimable versions.
-  const items = new Map(shown.map((backup) => [backup.row.backup_id, itemOf(backup, state.expiresAt)]));
+  const items = new Map(shown.map((backup) => [backup.row.backup_id, itemOf(backup, snapshot)]));
   return {
     kind: claim.kind,
     // A veto before the approval would reveal that a backup exists.
@@ -77,14 +78,15 @@ function shownBackups(snapshot: ClaimSnapshot, now: number): readonly BackupSnap
   return snapshot.backups.filter(({ row, isClaimable }) => isClaimable && shown.has(row.backup_id));
 }
 
-function itemOf({ row, state }: BackupSnapshot, claimExpiresAt: number): ClaimantItem {
+function itemOf({ row, state }: BackupSnapshot, { state: claim, backups }: ClaimSnapshot): ClaimantItem {
   const ofRecovery = state.status === 'vetoed' ? 'CLAIM_VETOED' : state.certificate === null ? 'NOT_APPROVED' : null;
   return {
     backupId: row.backup_id,
     missing: state.heirs === undefined ? ofRecovery : (state.heirs.refusal?.code ?? null),
     opensAt: state.releasableAt,
     opensAtBeforeBounce: state.heirs?.waiting?.untilBeforeBounce,
-    expiresAt: state.heirs?.expiresAt ?? claimExpiresAt,
+    expiresAt: state.heirs?.expiresAt ?? claim.expiresAt,
     isOpened: state.status === 'released',
+    renewals: backups.filter((each) => each.backupId === row.backup_id && hasRestartedWait(claim, each)).length,
   };
 }

@@ -16,6 +16,7 @@ export const claimantEn = {
   'subject.undated': 'Your claim is waiting for the guardians',
   'subject.restarted': 'The waiting period has started again',
   'subject.older': 'You need to open a new claim',
+  'subject.renewed': 'Your waiting period has started again, and ends on {date}',
   'subject.extended': 'Your waiting period now ends on {date}',
   'subject.ready': 'Your inheritance is ready to open',
   'subject.ready.some': 'Items ready to open: {count} of {total}',
@@ -70,6 +71,10 @@ export const claimantEn = {
     'The guardians lost several of their machines, and have restored them. For safety, every waiting period has started again. Earlier dates no longer hold. Your claim page shows the new one, and whether anything needs a new claim.',
   older:
     'The guardians lost the latest version of a backup when they restored their machines. An older version remains, which only a new claim can open. Start one now: the guardians will need to approve it, and the waiting period will start again.',
+  renewed:
+    'A new version of what you claim was saved, so the waiting period has started again. It is now expected to end on {date}, and this replaces any earlier date. If the owner has died, someone else is using their device: tell the guardians.',
+  'recovery.renewed':
+    'A new version of your backup was saved, so the waiting period has started again. It now ends on {date}, and this replaces any earlier date. If you did not save it, someone else is using your old device: tell the guardians today.',
   extended:
     'The waiting period for your claim has been extended. It is now expected to end on {date}, and this replaces any earlier date. You will get another email when it is over.',
   'recovery.extended':

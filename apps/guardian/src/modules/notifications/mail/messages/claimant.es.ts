@@ -18,6 +18,7 @@ export const claimantEs: ClaimantMessages = {
   'subject.undated': 'Su solicitud está a la espera de los guardianes',
   'subject.restarted': 'El plazo de espera ha vuelto a empezar',
   'subject.older': 'Debe abrir una solicitud nueva',
+  'subject.renewed': 'Su plazo de espera ha vuelto a empezar y termina el {date}',
   'subject.extended': 'Su plazo de espera termina ahora el {date}',
   'subject.ready': 'Ya puede abrir su herencia',
   'subject.ready.some': 'Elementos listos para abrir: {count} de {total}',
@@ -72,6 +73,10 @@ export const claimantEs: ClaimantMessages = {
     'Los guardianes perdieron varias de sus máquinas y las han restaurado. Por seguridad, todos los plazos de espera han vuelto a empezar. Las fechas anteriores ya no valen. La página de su solicitud indica la nueva, y si algo necesita otra solicitud.',
   older:
     'Los guardianes perdieron la última versión de una copia al restaurar sus máquinas. Queda una versión anterior, que solo puede abrirse con una solicitud nueva. Iníciela ahora: los guardianes tendrán que aprobarla y el plazo de espera volverá a empezar.',
+  renewed:
+    'Se ha guardado una versión nueva de lo que solicita, así que el plazo de espera ha vuelto a empezar. Ahora está previsto que termine el {date}, y esta fecha sustituye a cualquier otra anterior. Si el titular ha fallecido, otra persona está usando su dispositivo: avise a los guardianes.',
+  'recovery.renewed':
+    'Se ha guardado una versión nueva de su copia de seguridad, así que el plazo de espera ha vuelto a empezar. Ahora termina el {date}, y esta fecha sustituye a cualquier otra anterior. Si no la guardó usted, otra persona está usando su antiguo dispositivo: avise hoy a los guardianes.',
   extended:
     'El plazo de espera de su solicitud se ha ampliado. Ahora está previsto que termine el {date}, y esta fecha sustituye a cualquier otra anterior. Recibirá otro correo cuando termine.',
   'recovery.extended':
