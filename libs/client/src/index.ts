@@ -66,6 +66,7 @@ export type {
 } from './owner/health/result.js';
 export { confirmMail } from './owner/confirm-mail.js';
 export { deleteBackup, type DeletionResult } from './owner/delete-backup.js';
+export { requestErasure } from './owner/request-erasure.js';
 export { dropEnrolment } from './owner/drop-enrolment.js';
 export { enrol, type EnrolRequest } from './owner/enrol.js';
 export type { InheritanceToEnrol, VersionToEnrol } from './owner/enrolment/seal-version.js';

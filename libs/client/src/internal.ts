@@ -78,6 +78,7 @@ export * from './owner/check-in.js';
 export * from './owner/choose-conditions.js';
 export * from './owner/confirm-mail.js';
 export * from './owner/delete-backup.js';
+export * from './owner/request-erasure.js';
 export * from './owner/drop-enrolment.js';
 export * from './owner/enrol.js';
 export * from './owner/enrolment/seal-version.js';

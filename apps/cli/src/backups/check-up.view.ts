@@ -3,6 +3,7 @@ import { isClosedStatus, verificationWords } from '@wardkeep/protocol/internal';
 import { CliError } from '../command/cli-error.js';
 import { formatTime } from '../terminal/time.js';
 import { shownLabel } from './choose-backup.js';
+import { closedLines } from './closed.view.js';
 import { overrideLines } from './overridden.view.js';
 import { postQuantumAdvice, postQuantumLines } from './post-quantum.view.js';
 import { type ReleaseDates, whenOf } from './release-date.view.js';
@@ -147,6 +148,7 @@ function backupLines(backup: CheckUpView['backups'][number]): Line[] {
       '  If that was not you, call your guardians now; the printed kit says how.',
     ];
   }
+  if (backup.isErased === true) return [calm(`${name}: erased. Your guardians can no longer open it.`)];
   if (backup.replacedBy !== undefined && backup.deletedFrom === undefined)
     return [
       `${name}: REPLACED by version ${String(backup.replacedBy)} from another device with your Wardkeep key. It may have other secrets and words.`,
@@ -179,6 +181,7 @@ function backupLines(backup: CheckUpView['backups'][number]): Line[] {
           `  HEIRS BLOCKED: changes from your old device can stop your heirs until you run: wardkeep renew --backup=${backup.backupId}`,
         ]
       : []),
+    ...closedLines(backup).map(calm),
     ...shortageLines(backup),
     ...postQuantumLines(backup).map((line) => (backup.postQuantum === 'renewable' ? line : calm(line))),
   ];

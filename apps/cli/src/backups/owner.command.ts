@@ -29,6 +29,7 @@ import { chooseOwnBackup, chooseOwner, findUnfinished, OWN_BACKUP_OPTION, willId
 import { unwarnedLines } from '../notifications/mail.command.js';
 import { addAnswerCommand } from './answer.command.js';
 import { askingAboutClaims } from './open-claims.js';
+import { addEraseCommand } from './erase.command.js';
 import { addRehearseCommand } from './rehearse.command.js';
 import { addTestPhraseCommand } from './test-phrase.command.js';
 import { chooseClaim, MIN_ID_PREFIX, vetoEach, vetoLines } from './veto-claim.js';
@@ -37,7 +38,7 @@ import { fetchUnrestored, unrestoredLines } from './unrestored.js';
 const UNCONFIRMED_VETO =
   'NOT CONFIRMED: too few guardians have confirmed your veto, so the claim may go on. Run wardkeep veto again until it succeeds, and call your guardians, who can pause or reject the claim.';
 
-/** `check-up`, `check-in`, `rehearse`, `veto` and `delete`. */
+/** `check-up`, `check-in`, `rehearse`, `veto`, `delete` and `erase`. */
 export function addOwnBackupCommands(program: Command, session: Session): void {
   defineCommand(program, session, {
     usage: 'check-up',
@@ -171,8 +172,8 @@ export function addOwnBackupCommands(program: Command, session: Session): void {
 
   defineCommand(program, session, {
     usage: 'delete',
-    summary: `delete a backup after ${formatDuration(LIMITS.ownerChangeSeconds)} (${formatDuration(LIMITS.looserInheritanceSeconds)} if heirs can open it), unless it is claimed first`,
-    help: `In case a thief deleted it, guardians keep it for up to ${formatDuration(LIMITS.withdrawnSeconds)}, and while a claim is open. An enrolment that was never finished is discarded at once.`,
+    summary: `close a backup to new claims after ${formatDuration(LIMITS.ownerChangeSeconds)} (${formatDuration(LIMITS.looserInheritanceSeconds)} if heirs can open it)`,
+    help: 'This erases nothing, because a thief could do it too. Guardians keep the backup until you run erase and meet them. An enrolment that was never finished is discarded at once.',
     options: { ...STATE_OPTION, ...OWN_BACKUP_OPTION },
     schema: z.strictObject({ state: stateField, backup: z.string().optional() }),
     async run(call) {
@@ -197,9 +198,14 @@ export function addOwnBackupCommands(program: Command, session: Session): void {
         const { effectiveAt, outcomes } = await deleteBackup(context, backupId, federationId);
         return {
           json: { backupId, effectiveAt, guardians: outcomes },
-          text: [`Deleted backup ${backupId}. After ${formatTime(effectiveAt)}, no new claim opens it.`],
+          text: [
+            `Deleted backup ${backupId}. After ${formatTime(effectiveAt)}, no new claim opens it.`,
+            `It is closed, not erased. To have your guardians erase it: wardkeep erase --backup=${backupId}`,
+          ],
         };
       });
     },
   });
+
+  addEraseCommand(program, session);
 }

@@ -98,7 +98,8 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   VERSIONS_TOO_MANY:
     'Try again in 7 days. After hundreds of changes, it can take up to 120. The current version is unchanged.',
   QUOTA_EXCEEDED:
-    'Ask a guardian for an invite with a larger quota, and run: wardkeep join INVITE. It applies from your next enrolment or renewal. Replaced and deleted versions stop counting after 7 days.',
+    'Ask your guardians to raise your allowance, or to erase what you have deleted or replaced: wardkeep erase. An invite with a larger quota also raises it: wardkeep join INVITE.',
+  NOT_ERASABLE: 'Only what you have deleted or replaced can be erased. To see what guardians keep: wardkeep check-up',
   OWN_KEYS_OUTDATED:
     'Restore a share file of the current epoch. If there is none, wardkeep guardian status shows how to replace this node.',
   SCRIPT_NOT_SUPPORTED:

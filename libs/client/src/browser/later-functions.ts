@@ -12,6 +12,7 @@ export { changeOwnerContact } from '../owner/change-owner-contact.js';
 export { previewPolicyChange, changePolicyChecked } from '../owner/changes/checked-policy.js';
 export { previewRenewal, renew } from '../owner/changes/renew.js';
 export { deleteBackup } from '../owner/delete-backup.js';
+export { requestErasure } from '../owner/request-erasure.js';
 export { enrol } from '../owner/enrol.js';
 export { joinAndEnrol } from '../owner/join-and-enrol.js';
 export { previewBeneficiaryChange } from '../owner/life-events/change-beneficiaries.js';

@@ -83,6 +83,7 @@ export const OPERATIONS = {
   changePolicy: shared(1),
   changeOwnerContact: shared(1),
   deleteBackup: exclusive(2),
+  requestErasure: shared(2),
   openClaim: exclusive(1),
   joinClaim: exclusive(1),
   joinStatus: shared(1),

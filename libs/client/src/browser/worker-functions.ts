@@ -77,6 +77,7 @@ export const withdrawClaim = later('withdrawClaim');
 export const sendMailCode = later('sendMailCode');
 export const finishRecovery = later('finishRecovery');
 export const deleteBackup = later('deleteBackup');
+export const requestErasure = later('requestErasure');
 export const changeOwnerContact = later('changeOwnerContact');
 export const exportState = later('exportState');
 export const exportPlainState = later('exportPlainState');

@@ -17,6 +17,7 @@ import {
   suiteOf,
 } from '@wardkeep/protocol/internal';
 import { UnreachableError, type StoredBackup, type JoinedFederation, type Outcome } from '../core/index.js';
+import { closedVersionsOf } from './closed-versions.js';
 import { mailSendersOf, takeOverOf } from './findings.js';
 import { hasForgottenChange, isRecoveryForgotten } from './forgotten-change.js';
 import { recoveryFindingsOf } from '../owner/health/open-choice.js';
@@ -94,6 +95,7 @@ export function assessBackups(
       ...(holds && { holds }),
       ...(deletedFrom !== null && { deletedFrom }),
       ...(replacedBy !== null && { replacedBy }),
+      ...closedVersionsOf(stored, reports, size),
       ...overrideOf(backupId, reports, size.recoverThreshold),
       ...(hasNoSpare && { hasNoSpare }),
       ...(hasOtherPolicy && { hasOtherPolicy }),

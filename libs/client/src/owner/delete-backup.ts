@@ -21,8 +21,8 @@ export interface DeletionResult {
 const NONCE_BYTES = 32;
 
 /**
- * Deletes all versions of a backup after 7 days, or 30 days if it has an inheritance path, unless a claim is open then.
- * Guardians keep them for up to 120 days, so that they can undo a thief's deletion.
+ * Closes all versions of a backup to new claims after 7 days, or 30 days if it has an inheritance path. It erases nothing,
+ * because a thief could call it too: guardians keep the versions until they have met the owner. See `requestErasure`.
  * Succeeds once q guardians accept. The device stores the date until a new version replaces the backup. If an earlier
  * attempt reached guardians unnoticed, its date applies, and the next check-up reports it.
  *

@@ -16,3 +16,6 @@ export function backupIdOf({ ownerKey, nonce }: BackupOrigin): BackupId {
   const bytes = concatBytes(utf8('wardkeep/1/backup-id\n'), decodeBase64url(ownerKey), decodeBase64url(nonce));
   return backupIdField.parse(encodeBase64url(sha256(bytes).subarray(0, ID_BYTES)));
 }
+
+/** The start of a backup's id, by which an owner and her guardians name it to each other. */
+export const backupReference = (backupId: string): string => backupId.slice(0, 8);

@@ -16,7 +16,6 @@ export function ReturnStep(props: StepProps): React.JSX.Element {
       <Text size="sm">
         {t('restoreChecklist.return.file', { copy: `keys${epoch}`, download: `epoch${epoch}`, needed })}
       </Text>
-      <Text size="sm">{t('restoreChecklist.return.old')}</Text>
       <Text size="sm">
         {t('restoreChecklist.return.ownAddress')} <strong translate="no">{findSelf(config)?.urls[0]}</strong>
       </Text>

@@ -5,6 +5,7 @@ import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { AfterRecovery } from '../after-recovery.js';
 import { BackupHealthList } from '../backup-health.js';
+import { ClosedVersions } from '../closed-versions.js';
 import { ownerNameOf } from '../enrolment/enrolled-identity.js';
 import { GuardianContacts } from '../enrolment/federation-check.js';
 import { Folded } from '../enrolment/folded.js';
@@ -42,7 +43,7 @@ function Notices({ item: { backup, health, endsAt } }: Pick<ItemProps, 'item'>):
     <>
       {endsAt === null ? null : (
         <Alert color="yellow" variant="light" icon={<Icon name="warning" />}>
-          {t('backups.givenUp', { when: format.time(endsAt) })}
+          {health?.isErased === true ? t('erasure.done') : t('backups.givenUp', { when: format.time(endsAt) })}
         </Alert>
       )}
       {health?.hasForgottenChange === true ? (
@@ -105,6 +106,7 @@ export function ItemDetails(props: ItemProps & { readonly hasWarnings: boolean }
   const format = useFormat();
   const takenOver = health?.takenOver ?? null;
   const owner = ownerNameOf(backup);
+  const closed = health?.closed;
   const holders = health === undefined || endsAt !== null ? null : <BackupHealthList {...{ health, federation }} />;
   return (
     <Stack gap="sm" pb="sm">
@@ -115,8 +117,14 @@ export function ItemDetails(props: ItemProps & { readonly hasWarnings: boolean }
       {takenOver === null && state !== 'recoveryForgotten' ? (
         <>
           {state === 'held' ? null : holders}
+          {endsAt !== null && closed !== undefined ? <ClosedVersions {...{ backup, closed, federation }} /> : null}
           <Actions item={item} />
           {endsAt === null && hasWarnings ? <Warnings {...{ backup, federation, health }} /> : null}
+          {isCurrent(item) && closed !== undefined ? (
+            <Folded title={t('erasure.earlier')} mustShow={closed.requestedAt !== null}>
+              <ClosedVersions {...{ backup, closed, federation }} />
+            </Folded>
+          ) : null}
           {isCurrent(item) ? (
             <Folded title={t('list.technical')}>
               {state === 'held' ? holders : null}

@@ -4,7 +4,7 @@ import type { BackupHealth, CheckUpResult } from '@wardkeep/client/internal';
 import { gravestFirst, TROUBLES } from '../notices/rank.js';
 
 /** The states of an item without trouble. The first that applies is shown. */
-const REMARKS = ['deleted', 'noSpare', 'outdated', 'unchecked', 'partly'] as const;
+const REMARKS = ['erased', 'erasing', 'deleted', 'noSpare', 'outdated', 'unchecked', 'partly'] as const;
 
 export type Trouble = (typeof TROUBLES)[number];
 export type ItemState = Trouble | (typeof REMARKS)[number] | 'held';
@@ -48,6 +48,8 @@ export function itemOf(backup: BackupOverview, found: Found | undefined, recover
     heirsBlocked: isManaged && known.areHeirsBlocked === true,
     // Silence from too many guardians says nothing about what they hold.
     atRisk: isExpected && isHeard && known.isRecoverable === false && known.isLost !== true,
+    erased: known.isErased === true,
+    erasing: !isKept && (known.closed?.requestedAt ?? null) !== null,
     deleted: !isKept,
     noSpare: backup.hasNoSpare === true,
     outdated: backup.hasLaterRound,

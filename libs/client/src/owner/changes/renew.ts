@@ -50,8 +50,8 @@ export async function previewRenewal(context: ClientContext, request: RenewReque
 /**
  * Replaces a backup with a new version that has new keys and shards, and optionally new secrets or memorable
  * information (docs/protocol/backups.md). This also repairs an under-replicated backup and completes the take-over of a
- * recovered one. The old version stays recoverable until the commit. Guardians then keep it for a time, and reinstate
- * it only if they override the owner key.
+ * recovered one. The old version stays recoverable until the commit. Guardians then keep it closed until she has it erased
+ * (`requestErasure`), and reinstate it only if they override the owner key.
  *
  * The owner must have agreed to the differences. Without `consent` it makes the preview itself, and continues only if
  * nothing can be lost. An omitted label, policy, plan or warning address is kept, even if another of her devices set it.

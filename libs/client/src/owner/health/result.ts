@@ -56,6 +56,17 @@ export interface BackupHealth {
   readonly hasOtherPolicy?: true;
   /** When a deletion takes effect, in milliseconds since 1970, whichever device signed it. A renewal undoes it. */
   readonly deletedFrom?: number;
+  /** The deleted or replaced versions that guardians keep until they have met the owner. See `requestErasure`. */
+  readonly closed?: {
+    readonly count: number;
+    /** When this owner key asked to erase them, in milliseconds since 1970; null if it has not. */
+    readonly requestedAt: number | null;
+    /** The guardians who have met her and signed. With enough, only a claim, a dispute or missing copies delay the erasure. */
+    readonly signatures: number;
+    readonly signaturesNeeded: number;
+  };
+  /** Set if this device has deleted the backup, and fewer than t guardians can still have it. */
+  readonly isErased?: true;
   /** Set if the backup has a new owner. Guardians do not report its health to a former owner. */
   readonly takenOver: TakeOver | null;
   /**

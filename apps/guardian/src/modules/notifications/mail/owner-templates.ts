@@ -1,9 +1,9 @@
-// Mail to owners that concerns no claim: changes made with her key, and the yearly reminder.
+// Mail to owners that concerns no claim: changes made with her key, erasures, and the yearly reminder.
 import { LIMITS } from '@wardkeep/protocol/internal';
 import { closingOf, fill, formatTime, type MailContext, messagesIn, portalLink } from './templates.js';
 
 /** The most serious first, since it gives a mail its subject. */
-export const OWNER_CHANGES = ['deleted', 'replaced', 'loosened', 'readdressed'] as const;
+export const OWNER_CHANGES = ['erasing', 'deleted', 'replaced', 'loosened', 'readdressed'] as const;
 export type OwnerChange = (typeof OWNER_CHANGES)[number];
 
 type Sender = Pick<MailContext, 'language' | 'federation' | 'portal' | 'guardians'>;
@@ -23,7 +23,6 @@ export function renderAnnouncement(about: AnnouncementContext): { readonly subje
   if (first === undefined) throw new Error('an announcement needs a change');
   const values = {
     federation: about.federation,
-    kept: daysOf(LIMITS.withdrawnSeconds),
     recovery: daysOf(LIMITS.ownerChangeSeconds),
     heirs: daysOf(LIMITS.looserInheritanceSeconds),
   };

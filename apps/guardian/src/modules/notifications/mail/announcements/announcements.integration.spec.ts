@@ -26,7 +26,7 @@ describeOnBothEngines('announcements of what an owner key has changed', (databas
     await remove();
     await remove(second);
     expect(await her.after()).toEqual([DELETED]);
-    expect(her.text()).toMatch(/On 1 January 2031.*For 120 days/);
+    expect(her.text()).toMatch(/On 1 January 2031.*Your guardians keep/);
     expect(her.subjectsTo('notary@example.org')).toEqual([]);
     expect(await her.after(DAY)).toEqual([]);
   });

@@ -11,7 +11,8 @@ import { ClaimExpiryWorker } from '../../../claims/retention/claim-expiry.worker
 import { StatementRepository, type StatementRow } from '../../../statements/statement.repository.js';
 import { OwnerChangeService } from './owner-change.service.js';
 
-const TYPES = ['commit', 'policy', 'deletion'] as const;
+/** A guardian's first `erasure` is announced, because her address is erased with the backup, and she may want to object. */
+const TYPES = ['commit', 'policy', 'deletion', 'erasure'] as const;
 /** Statements per sweep. */
 const BATCH = 1000;
 

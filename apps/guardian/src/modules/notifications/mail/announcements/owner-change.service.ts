@@ -77,6 +77,7 @@ export class OwnerChangeService {
     statement: StatementRow,
     { record, versions }: ItemState,
   ): Promise<{ changes: OwnerChange[]; dropped?: string | null }> {
+    if (statement.type === 'erasure') return { changes: ['erasing'] };
     if (statement.type === 'deletion')
       return { changes: versions.some(({ deletedAt }) => deletedAt !== null) ? ['deleted'] : [] };
     const commit = record.commits.find(({ manifestId }) => manifestId === statement.manifest_id);

@@ -32,6 +32,7 @@ export const en = {
   'subject.stopped.released': 'A claim was stopped, but too late for one of your backups',
   'subject.disputed': 'A claim on your backup is disputed',
   'subject.overridden': 'Your guardians believe that someone else has your device',
+  'subject.change.erasing': 'Your guardians are erasing a closed backup',
   'subject.change.deleted': 'A backup of yours was deleted',
   'subject.change.replaced': 'A backup of yours was replaced',
   'subject.change.loosened': 'The conditions of your backup were changed',
@@ -150,10 +151,12 @@ export const en = {
   'also.sooner.others': 'However, something else whose plan names you can be released sooner, from {sooner}.',
   'also.threatened':
     'The claim has not yet reached everything that you keep with these guardians. If it is not yours, stop it now.',
+  'change.erasing':
+    'On {date}, a guardian of {federation} met someone with papers in your name, and agreed to erase a backup or an earlier version that was deleted or replaced. Once enough guardians agree, it is erased for good.',
   'change.deleted':
-    'On {date}, a device with your Wardkeep key deleted one or more of your backups at {federation}. For {kept} days from then, your guardians can still help you to get them back.',
+    'On {date}, a device with your Wardkeep key deleted one or more of your backups at {federation}. That only closes them. Your guardians keep them, and can help you to get them back, until you meet them to have them erased.',
   'change.replaced':
-    'On {date}, a device with your Wardkeep key saved a new version of one or more of your backups at {federation}. For {kept} days from then, your guardians can still help you to get the earlier version back.',
+    'On {date}, a device with your Wardkeep key saved a new version of one or more of your backups at {federation}. Your guardians keep the earlier version, and can help you to get it back, until you meet them to have it erased.',
   'change.loosened':
     'On {date}, a device with your Wardkeep key changed the heirs or eased the conditions of one or more of your backups at {federation}. Easier conditions apply after {recovery} days for a recovery, and after {heirs} days for an inheritance.',
   'change.readdressed':

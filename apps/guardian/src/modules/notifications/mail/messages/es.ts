@@ -34,6 +34,7 @@ export const es: Messages = {
   'subject.stopped.released': 'Se detuvo una solicitud, pero tarde para una de sus copias',
   'subject.disputed': 'Una solicitud de su copia está en disputa',
   'subject.overridden': 'Sus guardianes creen que otra persona tiene su dispositivo',
+  'subject.change.erasing': 'Sus guardianes van a borrar una copia cerrada',
   'subject.change.deleted': 'Se ha eliminado una de sus copias',
   'subject.change.replaced': 'Se ha sustituido una de sus copias',
   'subject.change.loosened': 'Han cambiado las condiciones de su copia',
@@ -154,10 +155,12 @@ export const es: Messages = {
     'Sin embargo, otra cosa en cuyo plan figura usted puede entregarse antes, a partir del {sooner}.',
   'also.threatened':
     'La solicitud aún no ha alcanzado todo lo que guarda con estos guardianes. Si no es suya, deténgala ahora.',
+  'change.erasing':
+    'El {date}, un guardián de {federation} se reunió con alguien que tenía documentos a su nombre, y aceptó borrar una copia eliminada o una versión sustituida. Cuando lo acepten suficientes guardianes, se borrará para siempre.',
   'change.deleted':
-    'El {date}, un dispositivo con su clave de Wardkeep eliminó una o varias de sus copias en {federation}. Durante {kept} días desde entonces, sus guardianes aún pueden ayudarle a recuperarlas.',
+    'El {date}, un dispositivo con su clave de Wardkeep eliminó una o varias de sus copias en {federation}. Eso solo las cierra. Sus guardianes las conservan, y pueden ayudarle a recuperarlas, hasta que usted se reúna con ellos para que las borren.',
   'change.replaced':
-    'El {date}, un dispositivo con su clave de Wardkeep guardó una nueva versión de una o varias de sus copias en {federation}. Durante {kept} días desde entonces, sus guardianes aún pueden ayudarle a recuperar la versión anterior.',
+    'El {date}, un dispositivo con su clave de Wardkeep guardó una nueva versión de una o varias de sus copias en {federation}. Sus guardianes conservan la versión anterior, y pueden ayudarle a recuperarla, hasta que usted se reúna con ellos para que la borren.',
   'change.loosened':
     'El {date}, un dispositivo con su clave de Wardkeep cambió los herederos o relajó las condiciones de una o varias de sus copias en {federation}. Las condiciones menos estrictas se aplican tras {recovery} días para una recuperación, y tras {heirs} días para una herencia.',
   'change.readdressed':
