@@ -24,6 +24,7 @@ const InboxPage = lazy(() => import('./modules/cases/inbox-page.js'));
 const CasePage = lazy(() => import('./modules/cases/case-page.js'));
 const WaitingCase = lazy(() => import('./modules/cases/waiting-case.js'));
 const FindPage = lazy(() => import('./modules/cases/find-page.js'));
+const ErasuresPage = lazy(() => import('./modules/erasures/erasures-page.js'));
 const DeathsPage = lazy(() => import('./modules/cases/deaths-page.js'));
 const PracticePage = lazy(() => import('./modules/cases/practice-page.js'));
 const HealthPage = lazy(() => import('./modules/monitoring/health-page.js'));
@@ -77,6 +78,7 @@ function Screens({ onRestore }: { readonly onRestore: (code: string) => void }):
         <Route path="/cases/:claimId" element={<CasePage />} />
         <Route path="/waiting" element={<WaitingCase />} />
         <Route path="/find" element={<FindPage />} />
+        <Route path="/erasures" element={<ErasuresPage />} />
         <Route path="/deaths" element={<DeathsPage />} />
         <Route path="/practice" element={<PracticePage />} />
         <Route path="/conditions" element={<HealthPage />} />

@@ -11,6 +11,7 @@ import { App } from './app.js';
 import cases from './messages/cases.en.json';
 import copies from './messages/copies.en.json';
 import general from './messages/en.json';
+import erasures from './messages/erasures.en.json';
 import errors from './messages/errors.en.json';
 import restore from './messages/restore.en.json';
 import storage from './messages/storage.en.json';
@@ -42,7 +43,7 @@ async function start(root: HTMLElement): Promise<void> {
   window.history.replaceState(window.history.state, '', repairLink(window.location.href));
   watchActivity(window);
   const messages = await startMessages({
-    en: { ...general, ...cases, ...copies, ...errors, ...restore, ...storage, ...survival },
+    en: { ...general, ...cases, ...copies, ...erasures, ...errors, ...restore, ...storage, ...survival },
     es: mergeMessages(import.meta.glob<MessageFile>(['./messages/es.json', './messages/*.es.json'])),
   });
   createRoot(root).render(

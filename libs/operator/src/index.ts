@@ -13,6 +13,7 @@ export * from './api/conditions.js';
 export * from './api/copies.js';
 export * from './api/copy-evidence.js';
 export * from './api/death-notices.js';
+export * from './api/allowances.js';
 export * from './api/erasures.js';
 export * from './api/federation-tasks.js';
 export * from './api/federation.js';

@@ -24,7 +24,7 @@ const REFETCH: Readonly<Record<AdminEvent['kind'], readonly string[]>> = {
   ],
   invites: ['invites', 'members'],
   peers: ['federation'],
-  log: ['log', 'checkpoint', 'equivocations', 'deathNotices'],
+  log: ['log', 'checkpoint', 'equivocations', 'deathNotices', 'erasures'],
   operators: ['operators', 'officers', 'logins', 'passkeys', 'operatorPasskeys', 'me', 'audit', 'keySource'],
 };
 

@@ -11,7 +11,7 @@ import { listProblems } from '../modules/monitoring/problems.js';
 import { copyStateOf } from '../modules/share-files/copies/copy-state.js';
 import { useCopies } from '../modules/share-files/copies/use-copies.js';
 import { isCopyOutdated } from '../modules/share-files/kept-copy.js';
-import { useAttention } from './use-attention.js';
+import { useAttention, useErasureCounts } from './use-attention.js';
 
 interface Place {
   readonly to: string;
@@ -79,9 +79,11 @@ export function Navigation(props: { readonly isOpen: boolean; readonly role: Ope
   }).data;
   useCaseNotices(todo);
   const { federation, founding } = useAttention(props.role);
+  const erasures = useErasureCounts(props.role);
   const waiting: Readonly<Record<string, number>> = {
     '/cases': todo?.groups.todo ?? 0,
     '/conditions': useProblemCount(),
+    '/erasures': erasures.waiting,
     '/federation': federation,
     '/founding': founding,
   };
@@ -89,6 +91,7 @@ export function Navigation(props: { readonly isOpen: boolean; readonly role: Ope
   const places: readonly Place[] = [
     { to: '/founding', label: t('founding.title'), icon: 'flag', isWanted: !isSealed },
     { to: '/cases', label: t('inbox.title'), icon: 'inbox', isWanted: isSealed },
+    { to: '/erasures', label: t('erasures.title'), icon: 'trash', isWanted: erasures.all > 0 },
     { to: '/conditions', label: t('conditions.title'), icon: 'shield', isWanted: true },
     { to: '/invites', label: t('invites.title'), icon: 'ticket', isWanted: isSealed },
     { to: '/federation', label: t('federation.title'), icon: 'network', isWanted: isSealed },

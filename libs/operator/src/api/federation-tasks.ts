@@ -1,4 +1,5 @@
 /** Which decisions outside cases wait for a guardian. The admin app's badges and the node's messages both use it. */
+import type { ClosedItem } from './erasures.js';
 import type { TermsProposalView, WindingDownView } from './federation.js';
 import type { ReshareView } from './reshares.js';
 
@@ -23,3 +24,10 @@ export function listUnsignedTerms(terms: readonly TermsProposalView[], self: num
 /** Whether others have declared that the federation winds down, and still need this guardian. */
 export const isWindingDownAsked = (ending: WindingDownView | null): boolean =>
   ending?.inForceSince === null && ending.declaredBy.length > 0 && !ending.declaredHere;
+
+/** Whether this guardian could sign for one of an item's closed versions. Missing copies delay only the erasure itself. */
+export const isErasureWaitingFor = ({ versions }: ClosedItem, self: number): boolean =>
+  versions.some(
+    ({ isAgreed, signedBy, obstacles }) =>
+      !isAgreed && !signedBy.includes(self) && obstacles.every((obstacle) => obstacle === 'copies'),
+  );

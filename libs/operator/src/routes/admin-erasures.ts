@@ -1,5 +1,6 @@
-/** The routes with which guardians erase closed versions. */
+/** The routes with which guardians erase closed versions, or give an owner more room for them. */
 import { ADMIN, type RouteTable, VIEWER } from '@wardkeep/protocol/internal';
+import { allowancesResponse, raiseAllowanceRequest } from '../api/allowances.js';
 import { erasuresQuery, erasuresResponse, signErasureRequest, signErasureResponse } from '../api/erasures.js';
 
 export const ADMIN_ERASURES_API = {
@@ -18,5 +19,20 @@ export const ADMIN_ERASURES_API = {
     access: ADMIN,
     body: signErasureRequest,
     response: signErasureResponse,
+  },
+  allowances: {
+    method: 'GET',
+    path: '/admin/v1/allowances',
+    summary: 'List the owners who have no room to renew',
+    access: VIEWER,
+    response: allowancesResponse,
+  },
+  raiseAllowance: {
+    method: 'POST',
+    path: '/admin/v1/allowances',
+    summary: "Raise an owner's quota on this node",
+    access: ADMIN,
+    body: raiseAllowanceRequest,
+    response: allowancesResponse,
   },
 } as const satisfies RouteTable;

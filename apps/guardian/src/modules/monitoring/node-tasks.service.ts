@@ -1,7 +1,14 @@
 import { Injectable, type OnModuleInit } from '@nestjs/common';
-import { type ConditionId, isReshareWaitingFor, isWindingDownAsked, listUnsignedTerms } from '@wardkeep/operator';
+import {
+  type ConditionId,
+  isErasureWaitingFor,
+  isReshareWaitingFor,
+  isWindingDownAsked,
+  listUnsignedTerms,
+} from '@wardkeep/operator';
 import type { Membership } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
+import { ErasureService } from '../claims/retention/erasure.service.js';
 import { TermsService } from '../federation/terms.service.js';
 import { WindingDownService } from '../federation/winding-down/winding-down.service.js';
 import { ConfigRepository } from '../membership/config.repository.js';
@@ -11,6 +18,7 @@ import type { NodeTask } from '../notifications/tasks/task-notices.js';
 import { HealthService } from '../repair/health.service.js';
 import { ReshareViewService } from '../reshare/reshare-view.service.js';
 import { InvitationService } from '../reshare/transition/invitation.service.js';
+import { AllowanceService } from './allowance.service.js';
 import { CHORES } from './conditions/chores.js';
 import { ConditionStateRepository } from './conditions/condition-state.repository.js';
 
@@ -28,6 +36,8 @@ export class NodeTasksService implements OnModuleInit {
     private readonly winding: WindingDownService,
     private readonly conditions: ConditionStateRepository,
     private readonly health: HealthService,
+    private readonly erasures: ErasureService,
+    private readonly allowances: AllowanceService,
   ) {}
 
   onModuleInit(): void {
@@ -39,7 +49,11 @@ export class NodeTasksService implements OnModuleInit {
     if (membership === null) return this.#listInvitations();
     const self = this.federation.findSelf(membership.current);
     if (self === null) return [];
-    return [...(await this.#listDecisions(membership, self.index)), ...(await this.#listChores())];
+    return [
+      ...(await this.#listDecisions(membership, self.index)),
+      ...(await this.#listErasures(self.index)),
+      ...(await this.#listChores()),
+    ];
   }
 
   async #listInvitations(): Promise<NodeTask[]> {
@@ -62,6 +76,14 @@ export class NodeTasksService implements OnModuleInit {
       tasks.push({ kind: 'terms', key: String(number) });
     if (isWindingDownAsked(await this.winding.describe(membership))) tasks.push({ kind: 'winding-down', key: '' });
     return tasks;
+  }
+
+  async #listErasures(self: number): Promise<NodeTask[]> {
+    const asked = (await this.erasures.list({})).filter((item) => isErasureWaitingFor(item, self));
+    return [
+      ...asked.map(({ backupId }) => ({ kind: 'erasure' as const, key: backupId })),
+      ...(await this.allowances.listFull()).map(({ ownerKey }) => ({ kind: 'allowance' as const, key: ownerKey })),
+    ];
   }
 
   async #listChores(): Promise<NodeTask[]> {

@@ -6,6 +6,7 @@ import { Pacer } from '../../platform/tasks/pacer.js';
 import { UNINDEXED_STATUS } from '../backups/storage/backup-queries.js';
 
 const MAX_INVITES = 1000;
+const MAX_NEARLY_FULL = 200;
 /** A query blocks a SQLite node while it runs. This many versions take a few milliseconds. */
 const VERSIONS_PER_RANGE = 200;
 
@@ -19,6 +20,13 @@ const FROM_INDEXES = {
 const AMOUNTS = { owners: 'integer', backups: 'integer', storedBytes: 'integer' } as const;
 const TOTALS = { ...AMOUNTS, suite2Backups: 'integer' } as const;
 const BY_INVITE = { ...AMOUNTS, inviteId: 'text?' } as const;
+const NEARLY_FULL = {
+  ownerKey: 'text',
+  usedBytes: 'integer',
+  quotaBytes: 'integer',
+  largestBytes: 'integer',
+  inviteLabel: 'text?',
+} as const;
 const TAG = { lookup_tag: 'blob' } as const;
 
 type InviteUsage = RowOf<typeof BY_INVITE>;
@@ -82,6 +90,22 @@ const fromIndexes = kysely.selectNoFrom([
   countRows('payloads').as('payloads'),
 ]);
 
+/** No version is larger than all of them together, so only owners who use over half of their quota cost a second look. */
+const nearlyFull = kysely
+  .selectFrom('owners as o')
+  .leftJoin('invites as i', 'i.invite_id', 'o.invite_id')
+  .select([
+    'o.owner_key as ownerKey',
+    'o.used_bytes as usedBytes',
+    'o.quota_bytes as quotaBytes',
+    'i.label as inviteLabel',
+    sql`(select coalesce(max(b.stored_bytes), 0) from backups as b
+      where b.owner_key = o.owner_key and coalesce(b.status, '') = 'committed')`.as('largestBytes'),
+  ])
+  .where(sql<SqlBool>`2 * o.used_bytes > o.quota_bytes`)
+  .orderBy(sql`o.quota_bytes - o.used_bytes`)
+  .limit(MAX_NEARLY_FULL);
+
 /** Storage usage across tables. Uses Kysely, because Prisma's client cannot count distinct values over joins. */
 @Injectable()
 export class UsageRepository {
@@ -105,6 +129,12 @@ export class UsageRepository {
     if (counts === null) throw new Error('aggregate query returned no row');
     const byInvite = [...invites.values()].sort((a, b) => b.owners - a.owners).slice(0, MAX_INVITES);
     return { ...totals, ...counts, byInvite };
+  }
+
+  /** The owner keys with a version, whose quota alone has no room for another of the same size. The fullest come first. */
+  async listNearlyFull(): Promise<RowOf<typeof NEARLY_FULL>[]> {
+    const owners = await this.database.all(nearlyFull, NEARLY_FULL);
+    return owners.filter((each) => each.largestBytes > 0 && each.usedBytes + each.largestBytes > each.quotaBytes);
   }
 
   /** All versions of one identity fall into one range. */

@@ -81,7 +81,8 @@ export class QuotaService {
     );
   }
 
-  private async fits(reader: Reads, ownerKey: string, needed: number, quota: number): Promise<boolean> {
+  /** Whether an owner key may use `needed` bytes in all. */
+  async fits(reader: Reads, ownerKey: string, needed: number, quota: number): Promise<boolean> {
     return needed <= quota || needed <= quota + (await this.findAllowanceUsed(reader, ownerKey, quota));
   }
 

@@ -35,6 +35,8 @@ const PAGES = Object.freeze({
   terms: '/federation',
   'winding-down': '/federation',
   joining: '/',
+  erasure: '/erasures',
+  allowance: '/erasures',
   health: '/conditions',
 });
 export type OperatorMailReason = keyof typeof PAGES;

@@ -3,7 +3,16 @@ import { z } from 'zod';
 
 const DAY_MS = 86_400_000;
 
-export const NODE_TASKS = ['reshare', 'reshare-question', 'terms', 'winding-down', 'joining', 'health'] as const;
+export const NODE_TASKS = [
+  'reshare',
+  'reshare-question',
+  'terms',
+  'winding-down',
+  'joining',
+  'erasure',
+  'allowance',
+  'health',
+] as const;
 export type NodeTaskKind = (typeof NODE_TASKS)[number];
 type Subject = NodeTaskKind | 'cases';
 
@@ -17,7 +26,7 @@ export interface NodeTask {
 /** These only need reminders: the first message is that about the new case, or the alert. */
 const ANNOUNCED_ELSEWHERE: readonly Subject[] = ['cases', 'health'];
 /** These need not expire, and a guardian declines them by not signing, so their reminders must end. */
-const DECLINED_BY_SILENCE: readonly Subject[] = ['terms', 'winding-down', 'joining'];
+const DECLINED_BY_SILENCE: readonly Subject[] = ['terms', 'winding-down', 'joining', 'erasure', 'allowance'];
 const SILENCE_MS = 14 * DAY_MS;
 
 /** By subject: the tasks that wait, when the newest arose, and when operators were last told. */

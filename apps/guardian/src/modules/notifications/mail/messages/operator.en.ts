@@ -31,6 +31,14 @@ export const operatorEn = {
     subject: 'You are invited to a federation',
     text: 'An admin can review the invitation and sign it. Ignore it if you do not know these people.',
   },
+  erasure: {
+    subject: 'An owner asks to have a backup erased',
+    text: 'An admin can sign after meeting the owner. Do nothing if nobody comes: a thief can ask too.',
+  },
+  allowance: {
+    subject: 'An owner has run out of storage',
+    text: 'The owner cannot renew a backup. An admin can raise the allowance, or meet the owner and erase closed versions.',
+  },
   health: {
     subject: 'A task on the Health page still waits',
     text: 'It needs an admin of this node. The page says what to do.',

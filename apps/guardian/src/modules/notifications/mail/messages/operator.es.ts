@@ -31,6 +31,14 @@ export const operatorEs: OperatorMessages = {
     subject: 'Le invitan a una federación',
     text: 'Un administrador puede revisar la invitación y firmarla. Ignórela si no conoce a estas personas.',
   },
+  erasure: {
+    subject: 'Un titular pide que se borre una copia',
+    text: 'Un administrador puede firmar tras reunirse con el titular. Si no viene nadie, no haga nada: un ladrón también puede pedirlo.',
+  },
+  allowance: {
+    subject: 'Un titular se ha quedado sin espacio',
+    text: 'El titular no puede renovar una copia. Un administrador puede ampliar su espacio, o reunirse con él y borrar versiones cerradas.',
+  },
   health: {
     subject: 'Sigue pendiente una tarea en la página Estado',
     text: 'Debe hacerla un administrador de este nodo. La página indica qué hacer.',
