@@ -61,7 +61,7 @@ export async function runLifecycle(): Promise<Lifecycle> {
   const [joined] = (await readState(phone)).federations;
   const inviteToken = Uint8Array.from(joined?.token?.reveal() ?? []);
   const bytes = SecretBytes.from(utf8(seed));
-  await enrol(phone, { identity, memorable, secrets: [{ label: 'wallet', kind: 'bip39', bytes }] });
+  await enrol(phone, { identity, memorable, secrets: [{ label: 'wallet', kind: 'note', bytes }] });
   const before = await heldParts(federation, 'before');
 
   const laptop = await deviceIn(federation, 'laptop');
