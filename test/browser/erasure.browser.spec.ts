@@ -5,10 +5,11 @@ import { checkUp, commitRenewal, join } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import type { IdentityInput } from '@wardkeep/protocol/internal';
 import type { Browser, Page } from 'playwright-core';
-import { eventually, RunningFederation } from '../e2e/harness/index.js';
+import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import { enrolPerson, type Person as Owner } from '../e2e/support/claims/index.js';
 import {
   addOperator,
+  BrowserTime,
   chooseForItem,
   goToPath,
   hold,
@@ -25,13 +26,20 @@ import {
 const reviewer = new Reviewer();
 let browser: Browser;
 let federation: RunningFederation;
+let time: BrowserTime;
 let owner: Owner;
 let portal: Page;
 
 const expectText = (page: Page, text: string): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
 
+async function newPerson(): Promise<Person> {
+  const person = await Person.with(browser);
+  await time.follow(person);
+  return person;
+}
+
 async function openErasures(index: number): Promise<Page> {
-  const page = await signIn(await Person.with(browser), federation.at(index), '/cases');
+  const page = await signIn(await newPerson(), federation.at(index), '/cases');
   await page.getByRole('link', { name: /^Erasures/ }).click();
   return page;
 }
@@ -59,8 +67,9 @@ beforeAll(async () => {
     RunningFederation.found({ inProcess: true, guardians: 3, policies: { payloadBytes: 16_384 } }),
   ]);
   for (const node of federation.nodes) await addOperator(node);
-  owner = await enrolPerson(federation);
-  portal = await importDeviceState(await Person.with(browser), federation.at(1).url, owner.device);
+  time = new BrowserTime(federation);
+  owner = await enrolPerson(federation, { device: await time.device() });
+  portal = await importDeviceState(await newPerson(), federation.at(1).url, owner.device);
 });
 afterAll(async () => {
   await browser?.close();
@@ -96,7 +105,7 @@ it('takes a guardian’s signature only with the owner’s own papers, and erase
   await expectText(page, 'Signed by');
   await reviewer.look(page, 'erasure-signed');
   await page.close();
-  await eventually(async () => (await checkUp(owner.device)).backups[0]?.closed?.signatures === 1);
+  await waitFor('the signature', async () => (await checkUp(owner.device)).backups[0]?.closed?.signatures === 1);
   await reopenRow();
   await expectText(portal, '1 of 2 guardians have signed');
 });
@@ -106,14 +115,17 @@ it('erases it on the second signature, and tells the owner', async () => {
   await fillMeeting(page, owner.identity);
   await sign(page);
   await page.close();
-  await eventually(async () => (await checkUp(owner.device)).backups[0]?.healthy === 0);
+  await waitFor('the signature', async () => (await checkUp(owner.device)).backups[0]?.closed?.signatures === 2);
+  // A node erases after its hourly comparison of records, and looks every minute whether that is due.
+  await time.pass(2 * 3_600_000);
+  await waitFor('the erasure', async () => (await checkUp(owner.device)).backups[0]?.isErased, 90_000);
   await reopenRow();
   await expectText(portal, 'Your guardians have erased this backup');
   await reviewer.look(portal, 'erasure-done');
-});
+}, 180_000);
 
 it('gives guardians a task when an owner has no room to renew, and she can once they have raised it', async () => {
-  const device = federation.device();
+  const device = await time.device();
   await join(device, (await federation.createInvite({ quotaBytes: 20_000 })).code);
   const { backupId, identity, memorable, seed } = await enrolPerson(federation, { device, seed: 'x'.repeat(9000) });
   const secrets = [{ label: 'wallet', kind: 'note', bytes: SecretBytes.from(utf8(seed)) }];

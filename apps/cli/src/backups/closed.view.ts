@@ -11,7 +11,9 @@ export function closedLines({ backupId, closed }: Pick<BackupHealth, 'backupId' 
   const { count, requestedAt, signatures, signaturesNeeded } = closed;
   const kept = `  Guardians keep ${String(count)} closed ${count === 1 ? 'version' : 'versions'}.`;
   if (signatures >= signaturesNeeded)
-    return [`${kept} They have agreed to an erasure, which waits for any claim or dispute, and for their copies.`];
+    return [
+      `${kept} They have agreed to an erasure. It takes a few hours, and waits for any claim, dispute or missing copy.`,
+    ];
   if (requestedAt === null) return [`${kept} To ask for an erasure: wardkeep erase --backup=${backupId}`];
   return [
     `${kept} An erasure was asked for on ${formatTime(requestedAt)}, and ${String(signatures)} of ${String(signaturesNeeded)} have signed.`,

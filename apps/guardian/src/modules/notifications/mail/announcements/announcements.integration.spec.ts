@@ -31,6 +31,14 @@ describeOnBothEngines('announcements of what an owner key has changed', (databas
     expect(await her.after(DAY)).toEqual([]);
   });
 
+  it('tells her of the first guardian who signs an erasure, while she can still object', async () => {
+    const { id: closedBy } = await remove();
+    expect(await her.after()).toEqual([DELETED]);
+    await node.takeAs(2, 'erasure', { backupId: idOf(her.first), manifestIds: [her.first.manifest.id], closedBy });
+    expect(await her.after()).toEqual(['Your guardians are erasing a closed backup']);
+    expect(her.subjectsTo('notary@example.org')).toEqual([]);
+  });
+
   it.each([
     [30 * DAY - 1, [DELETED]],
     [30 * DAY, []],
