@@ -8,7 +8,7 @@ import { checkMail } from './invariants/mail.js';
 import { type Invariant, Violation } from './invariants/violation.js';
 import { noteTakenWills } from './invariants/wills.js';
 import { DAY, type Situation } from './oracle/history.js';
-import { noteTheft } from './oracle/quorums.js';
+import { voidApprovals } from './oracle/quorums.js';
 import { type Expectation, expectation, noteEnds } from './oracle/release.js';
 import { mustBeKept } from './oracle/retention.js';
 import type { Device, Owner, RealClaim, RealItem, RealVersion } from './people.js';
@@ -191,7 +191,7 @@ export class Life {
     if (this.federation.suite !== suite) this.record('switched', 'to suite 2');
     if (this.reshare!.plan.isForTheft === true) {
       checkMail(this);
-      for (const owner of this.owners) noteTheft(this.situationOf(owner));
+      for (const owner of this.owners) voidApprovals(this.situationOf(owner));
     }
     this.reshare = null;
     for (const guardian of departed) {

@@ -42,6 +42,7 @@ export const inheritWithMail = (name: string, address: string) =>
     { ...the.claimAsHeir, run: (life, owner) => open(life, owner, EVA, QUORUM, address) },
     { claimant: EVA.claimant, voters: QUORUM },
   );
+export const approve = (name: string) => on(name, the.approve, QUORUM);
 export const veto = (name: string) => on(name, the.veto, { pick: 0, isCut: false });
 export const addWill = (name: string, changes?: Partial<Terms>) =>
   on(name, the.addItem, { terms: terms(changes), withWill: true });

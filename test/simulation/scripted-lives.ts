@@ -10,6 +10,7 @@ import { COPY_LIVES } from './copy-lives.js';
 import { DEATH_CHECK_LIVES } from './death-check-lives.js';
 import { MEETING_LIVES } from './meeting-lives.js';
 import { NAME_LIVES } from './name-lives.js';
+import { QUORUM_LIVES } from './quorum-lives.js';
 import { concludeClaims } from './random-life.js';
 import { REHEARSAL_LIVES } from './rehearsal-lives.js';
 import { RENEWAL_LIVES } from './renewal-lives.js';
@@ -446,6 +447,7 @@ export const SCRIPTS: typeof FAULTS = {
   ...COPY_LIVES,
   ...FIRE_LIVES,
   ...MEETING_LIVES,
+  ...QUORUM_LIVES,
   ...RETENTION_LIVES,
   ...SPARE_LIVES,
   ...WARNING_LIVES,
@@ -466,6 +468,7 @@ export const GROUPS = new Map(
     fires: FIRE_LIVES,
     meetings: MEETING_LIVES,
     owners: OWNERS,
+    quorums: QUORUM_LIVES,
     retention: RETENTION_LIVES,
     spares: SPARE_LIVES,
     warnings: WARNING_LIVES,

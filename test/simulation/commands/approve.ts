@@ -11,8 +11,7 @@ import { checkReleases } from '../invariants/releases.js';
 import type { Life } from '../life.js';
 import { hasOnlyLateHeirs, namedIn } from '../oracle/conditions.js';
 import type { Reading } from '../oracle/history.js';
-import { meetingsSince, namedAt } from '../oracle/quorums.js';
-import { standingApprovals } from '../oracle/release.js';
+import { inForce, meetingsSince, namedAt } from '../oracle/quorums.js';
 import { claimedItems, enrolledNameOf, marriedIdentityOf, type RealClaim, type RealItem } from '../people.js';
 import type { Guardian } from '../world/guardian.js';
 import { command, NO_ARGS } from './command.js';
@@ -24,13 +23,15 @@ export const VOTERS = fc.record({
 });
 export type Voters = typeof VOTERS extends fc.Arbitrary<infer T> ? T : never;
 
+const approvalsInForce = (life: Life, claim: RealClaim) => inForce(life.situationOf(claim.owner), claim, claim.approvals);
+
 const undecided = (life: Life, claim: RealClaim, first = 0): Guardian[] =>
   onlineGuardiansFrom(life, first).filter(
-    (guardian) => !hasSigned([...claim.approvals, ...claim.rejections], guardian),
+    (guardian) => !hasSigned([...approvalsInForce(life, claim), ...claim.rejections], guardian),
   );
 
-const approvers = (claim: RealClaim, among: readonly Guardian[]): Guardian[] =>
-  among.filter((guardian) => hasSigned(standingApprovals(claim), guardian));
+const approvers = (life: Life, claim: RealClaim, among: readonly Guardian[]): Guardian[] =>
+  among.filter((guardian) => hasSigned(approvalsInForce(life, claim), guardian));
 
 /** Guardians approve a claim, rightful or not, and match heirs once q have approved. */
 export const approve = command({
@@ -45,7 +46,7 @@ export async function collectApprovals(life: Life, claim: RealClaim, { by, first
   const { owner, kind } = claim;
   const { guardians, size } = life.federation;
   const isFirst = claim.approvals.length === 0 && claim.voidedAt === null;
-  const wanted = { one: 1, quorum: Math.max(1, size.q - approvers(claim, guardians).length), all: size.n }[by];
+  const wanted = { one: 1, quorum: Math.max(1, size.q - approvers(life, claim, guardians).length), all: size.n }[by];
   const date = new Date(owner.diedAt ?? claim.openedAt).toISOString().slice(0, 10);
   const name = claim.nameProofs === undefined ? enrolledNameOf(owner) : marriedIdentityOf(owner.name);
   const death = { names: [name], date, check: claim.originals === undefined ? 'register' : 'copy', independent: true };
@@ -58,7 +59,7 @@ export async function collectApprovals(life: Life, claim: RealClaim, { by, first
   }
   await life.settle();
   if (isFirst && claim.approvals.length > 0) checkNotices(life, claim);
-  if (kind === 'inheritance' && approvers(claim, guardians).length >= size.q) await collectMatches(life, claim);
+  if (kind === 'inheritance' && approvers(life, claim, guardians).length >= size.q) await collectMatches(life, claim);
   await checkReleases(life, claim);
 }
 
@@ -78,15 +79,17 @@ async function noteImpostors(life: Life, claim: RealClaim, guardian: Guardian): 
   }
 }
 
-const lastMatch = ({ matches }: RealClaim, item: RealItem, { name }: Guardian) =>
-  matches.findLast((each) => each.item === item && each.guardian === name);
+function lastMatch(life: Life, claim: RealClaim, item: RealItem, { name }: Guardian) {
+  const matches = claim.matches.filter((each) => each.item === item);
+  return inForce(life.situationOf(claim.owner), claim, matches).findLast(({ guardian }) => guardian === name);
+}
 
 /** Whether a guardian has matched an item, with every participant whom it certainly names. */
 function hasMatched(life: Life, claim: RealClaim, item: RealItem, guardian: Guardian): boolean {
   const reading: Reading = { ...life.situationOf(claim.owner), claim, item, bound: 'latest' };
   const heirs = hasOnlyLateHeirs(reading) ? [] : (namedIn(reading) ?? []);
   const named = [claim.claimant, ...claim.joined].filter((name) => heirs.includes(name));
-  const signed = lastMatch(claim, item, guardian);
+  const signed = lastMatch(life, claim, item, guardian);
   return signed !== undefined && named.every((name) => signed.identified.includes(name));
 }
 
@@ -97,7 +100,7 @@ export const match = command({
   args: NO_ARGS,
   targets: (life) =>
     life.liveClaims.filter((claim) => {
-      const guardians = approvers(claim, life.federation.up);
+      const guardians = approvers(life, claim, life.federation.up);
       const isIncomplete = claimedItems(claim).some((item) =>
         guardians.some((each) => !hasMatched(life, claim, item, each)),
       );
@@ -125,13 +128,13 @@ async function collectMatches(life: Life, claim: RealClaim): Promise<void> {
   await checkAttachments(life, claim);
   if (namedAt(life.situationOf(owner), claim, 'latest') === Infinity) return;
   const seen = ['death', 'identity', ...(isAppointed ? ['appointment'] : [])].map((kind) => ({ kind, digest: null }));
-  for (const guardian of approvers(claim, life.federation.up)) {
+  for (const guardian of approvers(life, claim, life.federation.up)) {
     const form = fillInMatch(await guardian.operate('GET', `/cases/${claimId}`));
     const found = form.flatMap(({ backupId, identified }) =>
       owner.items.filter((item) => item.backupId === backupId).map((item) => ({ item, identified })),
     );
     if (
-      found.some(({ item, identified }) => lastMatch(claim, item, guardian)?.identified.join() !== identified.join())
+      found.some(({ item, identified }) => lastMatch(life, claim, item, guardian)?.identified.join() !== identified.join())
     ) {
       // Votes from both sides of an epoch change are a quorum only after their signers have vouched for them.
       const excused = life.reshare === null ? [] : ['NOT_APPROVED'];

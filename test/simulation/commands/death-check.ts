@@ -1,7 +1,7 @@
 // An heir shows a copy of the death certificate first, and the original later.
 import { checkReleases } from '../invariants/releases.js';
 import type { Life } from '../life.js';
-import { standingApprovals } from '../oracle/release.js';
+import { inForce } from '../oracle/quorums.js';
 import type { RealClaim } from '../people.js';
 import { VOTERS } from './approve.js';
 import { claimAsHeir, heirsOf, open } from './claim.js';
@@ -18,9 +18,8 @@ export const claimWithCopy = command({
 
 function findNext(life: Life, claim: RealClaim) {
   const seen = claim.originals?.filter(({ at }) => at >= (claim.voidedAt ?? 0));
-  return life.federation.up.find(
-    (each) => seen !== undefined && hasSigned(standingApprovals(claim), each) && !hasSigned(seen, each),
-  );
+  const approvals = inForce(life.situationOf(claim.owner), claim, claim.approvals);
+  return life.federation.up.find((each) => seen !== undefined && hasSigned(approvals, each) && !hasSigned(seen, each));
 }
 
 /** The heir shows the original to one more approver. */

@@ -3,6 +3,7 @@ import { readHoldings } from '../invariants/holdings.js';
 import { checkMail } from '../invariants/mail.js';
 import { checkOutlook } from '../invariants/outlook.js';
 import type { Life } from '../life.js';
+import { voidApprovals } from '../oracle/quorums.js';
 import { until } from '../world/federation.js';
 import type { Guardian } from '../world/guardian.js';
 import { skip, sleep } from '../world/virtual-time.js';
@@ -68,11 +69,15 @@ export async function noteLosses(life: Life, restored: readonly Guardian[]): Pro
 /** As few operators as necessary restart all waits, and the other nodes have to follow. */
 export async function resume(life: Life): Promise<void> {
   const { up, size, history } = life.federation;
+  checkMail(life);
   const paused: Guardian[] = [];
   for (const guardian of up) if (await hasRecordGap(guardian)) paused.push(guardian);
   for (const guardian of paused.slice(0, Math.max(0, size.q - (up.length - paused.length))))
     await guardian.operate('POST', '/afresh');
-  for (const each of history.fires ?? []) each.to = Math.min(each.to, Date.now());
+  for (const each of history.fires?.filter(({ to }) => to === Infinity) ?? []) {
+    each.to = Date.now();
+    for (const owner of life.owners) voidApprovals(life.situationOf(owner), each.from);
+  }
   await passMinutes(3);
   for (const guardian of up)
     if (await hasRecordGap(guardian)) life.fail('liveness', `${guardian.name} is still paused`);

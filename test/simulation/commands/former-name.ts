@@ -4,8 +4,7 @@ import type { CaseView } from '@wardkeep/operator';
 import { informedGuardians } from '../invariants/cases.js';
 import { checkReleases } from '../invariants/releases.js';
 import type { Life } from '../life.js';
-import { namedAt } from '../oracle/quorums.js';
-import { standingApprovals } from '../oracle/release.js';
+import { inForce, namedAt } from '../oracle/quorums.js';
 import { identityOf, type RealClaim } from '../people.js';
 import { VOTERS } from './approve.js';
 import { claimable, open } from './claim.js';
@@ -31,8 +30,12 @@ export const claimWithoutProof = command({
   run: (life, owner, voters) => open(life, owner, { kind: 'inheritance', claimant: 'Eva', nameProofs: [] }, voters),
 });
 
-const findNext = (life: Life, claim: RealClaim) =>
-  life.federation.up.find((each) => hasSigned(standingApprovals(claim), each) && !hasSigned(claim.nameProofs!, each));
+function findNext(life: Life, claim: RealClaim) {
+  const situation = life.situationOf(claim.owner);
+  const sinceVoided = claim.nameProofs!.filter(({ at }) => at >= (claim.voidedAt ?? 0));
+  const [approvals, proofs] = [inForce(situation, claim, claim.approvals), inForce(situation, claim, sinceVoided)];
+  return life.federation.up.find((each) => hasSigned(approvals, each) && !hasSigned(proofs, each));
+}
 
 /** The heir shows the marriage certificate to one more approver. */
 export const proveName = command({

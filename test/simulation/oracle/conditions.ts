@@ -83,15 +83,9 @@ export function approvedAt(reading: Reading): number {
       !barred.includes(each.guardian) &&
       (mayStandIn || needed.every((name) => each.identified.includes(name))),
   );
-  // After a reshare for theft, a match counts again once its guardian has approved again.
-  const backed = matches.flatMap((match) =>
-    claim.approvals
-      .filter(({ guardian }) => guardian === match.guardian)
-      .map((each) => (each.at > match.at ? each : match)),
-  );
   return Math.max(
-    standingQuorumAt(reading, claim, backed, bound),
+    standingQuorumAt(reading, claim, matches, bound),
     namedAt(reading, claim, bound),
-    deathCheckedAt(claim, backed, bound),
+    deathCheckedAt(claim, matches, bound),
   );
 }

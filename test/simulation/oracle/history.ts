@@ -116,7 +116,7 @@ export interface Claim {
   readonly isAppointed: boolean;
   /** The same heir's claim from a device that is lost. */
   readonly continues: Claim | null;
-  /** When a reshare for theft last voided its approvals. */
+  /** When a reshare for theft or a restart of all waits last voided its approvals. */
   voidedAt: number | null;
   approvals: Decision[];
   readonly rejections: Decision[];

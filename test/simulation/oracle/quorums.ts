@@ -1,5 +1,5 @@
 // When q guardians had approved or matched. A time of Infinity means that they have not.
-import { type Bound, type Claim, type Decision, type Situation, configsSince, lastOf, MARGIN } from './history.js';
+import { type Config, type FederationHistory, type Bound, type Claim, type Decision, type Situation, configsSince, lastOf, MARGIN } from './history.js';
 
 /** Leaves out the decisions of guardians that have rejected the claim. */
 export const upheld = <T extends Decision>({ rejections }: Claim, decisions: readonly T[]): T[] =>
@@ -12,21 +12,42 @@ function timeOfNth(decisions: readonly Decision[], count: number): number {
 }
 
 /**
- * A quorum outlasts its guardians (promise 7).
- * Room: "q guardians" does not say whether those who were never in office together add up.
+ * The last config, up to some epoch, that lowered q, or else the first config (promise 1).
+ * Room: a smaller n − q can lower what an owner's conditions need, so guardians may ask for new signatures then too.
+ */
+export function lastLowering({ configs }: FederationHistory, bound: Bound, until = Infinity): Config {
+  const isLower = ({ epoch, q, guardians }: Config, position: number): boolean => {
+    const before = configs[position - 1];
+    if (before === undefined || epoch > until) return false;
+    return q < before.q || (bound === 'latest' && guardians.length - q < before.guardians.length - before.q);
+  };
+  return configs.findLast(isLower) ?? configs[0]!;
+}
+
+/**
+ * A quorum outlasts its guardians (promise 7), and a lower q completes nothing without a new signature (promise 1).
+ * Room: "q guardians" does not say whether those who were never in office together add up, or whether the higher q can still be met.
  */
 export function quorumAt({ federation }: Situation, decisions: readonly Decision[], bound: Bound): number {
   const times = federation.configs.map(({ epoch, guardians, q, at }, position) => {
+    const signed = decisions.filter((each) => each.epoch >= lastLowering(federation, bound, epoch).epoch);
     if (bound === 'earliest') {
-      const reachedAt = timeOfNth(decisions, q);
-      return reachedAt <= (federation.configs[position + 1]?.at ?? Infinity)
-        ? Math.max(at - MARGIN, reachedAt)
-        : Infinity;
+      const reachedAt = timeOfNth(signed, q);
+      const next = federation.configs[position + 1];
+      const isInTime = next === undefined || reachedAt <= next.at || lastLowering(federation, 'latest').epoch > epoch;
+      return isInTime ? Math.max(at - MARGIN, reachedAt) : Infinity;
     }
-    const own = decisions.filter((each) => each.epoch <= epoch && guardians.includes(each.guardian));
+    const own = signed.filter((each) => each.epoch <= epoch && guardians.includes(each.guardian));
     return Math.max(at, timeOfNth(own, q));
   });
   return Math.min(...times);
+}
+
+/** The decisions that their guardians need not sign again: all of a quorum, and otherwise those since q last fell. */
+export function inForce<T extends Decision>(situation: Situation, claim: Claim, all: readonly T[]): T[] {
+  const standing = upheld(claim, all);
+  if (quorumAt(situation, standing, 'latest') < Infinity) return standing;
+  return standing.filter(({ epoch }) => epoch >= lastLowering(situation.federation, 'latest').epoch);
 }
 
 /** When those of a claim's approvals or matches that still stand were a quorum. */
@@ -91,7 +112,12 @@ export function isRejected(situation: Situation, claim: Claim, bound: Bound): bo
   );
 }
 
-/** A reshare for theft voids all approvals, which may be the thief's (docs/adr/owner.md). */
-export function noteTheft({ owner, now }: Situation): void {
-  for (const claim of owner.claims) Object.assign(claim, { approvals: [], voidedAt: now });
+/**
+ * A reshare for theft voids all approvals and matches, which may be the thief's (docs/adr/owner.md). Restarting all waits
+ * voids those from before the fire, which a forgotten veto may have answered (promise 11).
+ */
+export function voidApprovals({ owner, now }: Situation, before = Infinity): void {
+  const later = <T extends Decision>(all: readonly T[]): T[] => all.filter(({ at }) => at >= before);
+  for (const claim of owner.claims.filter(({ openedAt }) => openedAt < before))
+    Object.assign(claim, { approvals: later(claim.approvals), matches: later(claim.matches), voidedAt: now });
 }

@@ -16,7 +16,7 @@ import {
   lineageOf,
 } from './history.js';
 import { counts } from './keys.js';
-import { isDisproved, isRejected, quorumAt, upheld } from './quorums.js';
+import { isDisproved, isRejected, lastLowering, quorumAt, upheld } from './quorums.js';
 import { isDeletedFor, mustBeKept } from './retention.js';
 import { afterPause, endFrom, endOfHolds, endOfWait, releasesOf } from './wait.js';
 import { longestWillWait, willDueAt, willKeptUntil, willsOf } from './wills.js';
@@ -94,8 +94,13 @@ export function fetchableUntil(situation: Situation, claim: Claim, item: Item, v
 /** How long a claim lasts even if it can open nothing. */
 export function shortestLife(situation: Situation, claim: Claim): number {
   const { undecided, ready } = PERIODS[claim.kind];
-  const undecidedUntil = (claim.voidedAt ?? claim.openedAt) + undecided;
-  return Math.min(undecidedUntil, quorumAt(situation, claim.approvals, 'earliest') + ready) - MARGIN;
+  const { epoch, at } = lastLowering(situation.federation, 'earliest');
+  // Promise 7: guardians who have to sign again get the whole time for it.
+  const loweredAt = claim.approvals.some((each) => each.epoch < epoch) ? at : 0;
+  const undecidedUntil = Math.max(claim.voidedAt ?? claim.openedAt, loweredAt) + undecided;
+  const end = Math.min(undecidedUntil, quorumAt(situation, claim.approvals, 'earliest') + ready) - MARGIN;
+  // Promise 11: no claim runs out while guardians are paused.
+  return situation.federation.fires?.some(({ from, to }) => from < end && to === Infinity) === true ? Infinity : end;
 }
 
 /** Room: the limits do not say which wait counts for a claim that is blocked, so this takes the longest there is. */
@@ -104,6 +109,7 @@ function longestLife(situation: Situation, claim: Claim): number {
   const { undecided, ready } = PERIODS[claim.kind];
   const decidedAt = Math.max(
     claim.voidedAt ?? claim.openedAt,
+    lastLowering(federation, 'latest').at,
     lastOf([...claim.approvals, ...claim.matches, ...claim.releases]),
   );
   const ends = owner.items.flatMap((item) => {
