@@ -6,7 +6,20 @@ import * as the from './commands/index.js';
 import { burn, claim, isMailed, restartWaits, save } from './fire-steps.js';
 import { concludeClaims } from './random-life.js';
 import type { Script } from './run-life.js';
-import { approve, enrol, enrolWill, inherit, on, opened, QUORUM, replace, script, type Step, veto, wait } from './script-steps.js';
+import {
+  approve,
+  enrol,
+  enrolWill,
+  inherit,
+  on,
+  opened,
+  QUORUM,
+  replace,
+  script,
+  type Step,
+  veto,
+  wait,
+} from './script-steps.js';
 
 const retireOne = on('everybody', the.resize, { n: 3, t: 2, q: 2 });
 const guardian = (first: number) => ({ by: 'one', first }) as const;

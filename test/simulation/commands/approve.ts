@@ -23,7 +23,8 @@ export const VOTERS = fc.record({
 });
 export type Voters = typeof VOTERS extends fc.Arbitrary<infer T> ? T : never;
 
-const approvalsInForce = (life: Life, claim: RealClaim) => inForce(life.situationOf(claim.owner), claim, claim.approvals);
+const approvalsInForce = (life: Life, claim: RealClaim) =>
+  inForce(life.situationOf(claim.owner), claim, claim.approvals);
 
 const undecided = (life: Life, claim: RealClaim, first = 0): Guardian[] =>
   onlineGuardiansFrom(life, first).filter(
@@ -134,7 +135,9 @@ async function collectMatches(life: Life, claim: RealClaim): Promise<void> {
       owner.items.filter((item) => item.backupId === backupId).map((item) => ({ item, identified })),
     );
     if (
-      found.some(({ item, identified }) => lastMatch(life, claim, item, guardian)?.identified.join() !== identified.join())
+      found.some(
+        ({ item, identified }) => lastMatch(life, claim, item, guardian)?.identified.join() !== identified.join(),
+      )
     ) {
       // Votes from both sides of an epoch change are a quorum only after their signers have vouched for them.
       const excused = life.reshare === null ? [] : ['NOT_APPROVED'];

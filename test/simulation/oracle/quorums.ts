@@ -1,5 +1,15 @@
 // When q guardians had approved or matched. A time of Infinity means that they have not.
-import { type Config, type FederationHistory, type Bound, type Claim, type Decision, type Situation, configsSince, lastOf, MARGIN } from './history.js';
+import {
+  type Config,
+  type FederationHistory,
+  type Bound,
+  type Claim,
+  type Decision,
+  type Situation,
+  configsSince,
+  lastOf,
+  MARGIN,
+} from './history.js';
 
 /** Leaves out the decisions of guardians that have rejected the claim. */
 export const upheld = <T extends Decision>({ rejections }: Claim, decisions: readonly T[]): T[] =>

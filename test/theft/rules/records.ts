@@ -175,7 +175,8 @@ export class StoredClaim {
   }
 
   matchWill(backupId: string, ownerKey: string, now: number): void {
-    for (const index of QUORUM) this.willMatches.push({ backupId, ownerKey, by: signedBy(index), knownAt: now });
+    for (const index of QUORUM)
+      this.willMatches.push({ backupId, ownerKey, by: signedBy(index), issuedAt: now, knownAt: now });
     if (!this.warnedAt.has(backupId)) this.warnedAt.set(backupId, now);
   }
 

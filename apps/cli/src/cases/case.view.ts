@@ -13,6 +13,7 @@ import { overriddenLines, overrideLines } from './override.view.js';
 import { willLines } from './will.view.js';
 import { pauseLines } from './objection.view.js';
 import { nameOf } from '../claims/spellings.js';
+import { voidedLines } from '../claims/voided.view.js';
 
 export function caseListLines(cases: readonly CaseSummary[]): string[] {
   if (cases.length === 0) return ['No cases.'];
@@ -34,6 +35,7 @@ export function caseLines(view: CaseView, histories?: QuestionHistories): string
   return [
     `Case ${view.claimId}: ${practiceOf(view)}${statusOf(view)}, ${approvalsOf(view)}`,
     ...stageLines(view),
+    ...voidedLines(view).map((line) => `  ${line}`),
     ...pauseLines(view),
     ...shownQuestions(view).flatMap((each) => questionLines(each, view, histories).map((line) => `  ${line}`)),
     ...contestedLines(view).map((line) => `  ${line}`),

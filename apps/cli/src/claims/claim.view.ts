@@ -13,6 +13,7 @@ import { formatTime } from '../terminal/time.js';
 import { approvalsText } from './approvals.view.js';
 import { awaitedLine } from './awaited.view.js';
 import { disputeStep, shownStatus, VETO_STEP } from './dispute.view.js';
+import { voidedLines } from './voided.view.js';
 
 const REASONS: Readonly<Record<VoteReason['kind'], string>> = Object.freeze({
   'not-reached': 'the claimant could not be reached',
@@ -54,6 +55,7 @@ export function claimStatusLines(report: ClaimStatusReport): string[] {
     ...sentLines(report),
     `The claim is ${shownStatus(report)}, with ${approvalsText(approvals.length, approvalsNeeded)}${by}.`,
     ...rejections.map((guardian) => rejectionLine(guardian, report)),
+    ...voidedLines(report),
     ...(isClosedStatus(status) ? [] : waitLines(report)),
     ...(status === 'open' ? [`It expires ${formatTime(expiresAt)}.`] : []),
     ...(report.heirs === null

@@ -24,6 +24,7 @@ import { InheritanceHint } from './inheritance-hint.js';
 import { isOfHeirs } from './of-heirs.js';
 import { countLeft } from './other-items.js';
 import { PauseNotice } from './pause-notice.js';
+import { VoidedNotice } from './voided-notice.js';
 import { Reason } from './reason.js';
 import type { Opened } from './open-backups.js';
 import { RecoveredPage } from './recovered-page.js';
@@ -174,6 +175,7 @@ export default function ClaimPage(): React.JSX.Element {
       <ReplacedNotice claims={overview.data.claims} />
       <StaleStatusNotice status={status} onRetry={refresh} />
       <PauseNotice report={report} />
+      <VoidedNotice report={report} />
       <UnavailableNotice backups={unavailable} />
       {stage === 'votes' ? (
         <VoteProgress claimId={claimId} words={claim.words} federation={federation} report={report}>

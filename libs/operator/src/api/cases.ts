@@ -12,6 +12,7 @@ import {
   timestampField,
   VOTE_METHODS,
   voteReason,
+  VOIDING_CAUSES,
 } from '@wardkeep/protocol/internal';
 import { idText } from './id-text.js';
 import { CASE_GROUPS, CASE_STAGES, CASE_TASKS, KEY_QUESTIONS } from '../cases/case-task.js';
@@ -182,6 +183,8 @@ export const caseView = caseSummary.extend({
   path: pathField,
   identity: identityView.nullable(),
   approvedAt: timestampField.nullable(),
+  /** Why guardians have to sign again; absent once enough have. */
+  voidedBy: z.enum(VOIDING_CAUSES).optional(),
   rejectionsToClose: z.int(),
   holdsBackup: z.boolean(),
   backups: z.array(caseBackup),

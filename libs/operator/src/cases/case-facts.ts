@@ -20,6 +20,8 @@ export interface CaseBackupFacts {
   readonly heldSince: number;
   /** Present for a will that a recovery can take over only by guardians' matches: the guardians whose matches count. */
   readonly matchedBy?: readonly number[];
+  /** Whether a guardian has matched such a will, even if that no longer counts towards a quorum. */
+  readonly wasMatched?: boolean;
   /** Null for a recovery. */
   readonly terms: HeirsTerms | null;
   /** Guardians whose override of the present owner key counts in the current config. */

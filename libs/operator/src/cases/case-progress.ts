@@ -1,5 +1,5 @@
 /** Decides a claim's stage and what waits for one guardian. The inbox, the case page, the CLI and mail all use it. */
-import { claimRules, tallyBallot } from '@wardkeep/protocol/internal';
+import { claimRules, hasLatestCutoff, tallyBallot } from '@wardkeep/protocol/internal';
 import type { CaseBackupFacts, CaseFacts } from './case-facts.js';
 import {
   CASE_TASKS,
@@ -99,10 +99,17 @@ function findCertificateTask(facts: CaseFacts, backup: CaseBackupFacts): Task | 
   if (facts.approvedAt === null || backup.state.certificate !== null || !isOpen) return null;
   if (backup.terms !== null) return findHeirsTask(facts, backup, backup.terms);
   // Anyone can plant a will, so it asks nothing of a guardian until another has matched it.
-  if (backup.matchedBy?.length === 0) return null;
-  if (facts.ownDecision === null) return { kind: 'vote', occasion: 'more' };
+  if (backup.matchedBy?.length === 0 && backup.wasMatched !== true) return null;
+  if (facts.ownDecision === null || (backup.matchedBy === undefined && isOutdated(facts)))
+    return { kind: 'vote', occasion: 'more' };
   const isUnmatched = backup.matchedBy?.every((index) => index !== facts.self) === true;
   return isUnmatched ? { kind: 'match-will', occasion: backup.backupId } : null;
+}
+
+/** Whether a quorum has been lowered since this guardian's approval. */
+function isOutdated({ ballots, self }: CaseFacts): boolean {
+  const recent = ballots.filter((ballot) => hasLatestCutoff(ballot, ballots));
+  return recent.every(({ votes }) => votes.every(({ vote }) => vote.guardian !== self));
 }
 
 function findOverride(facts: CaseFacts, { backupId, overriders, isOverridden }: CaseBackupFacts): Task | null {

@@ -2,6 +2,7 @@
 import {
   agreedNames,
   approvalsForHeirs,
+  countsIn,
   effectiveMatches,
   hasSeen,
   type HeirsTerms,
@@ -20,7 +21,8 @@ const personsIn = ({ body }: Match, backupId: string) => body.backups.find((one)
 /** A name may be unprovable, so it is a task only if nothing was found without it, or another guardian has seen a proof. */
 export function nameTasks({ names = [], backups, ballots, claimId, self, ownDecision }: CaseFacts): CaseTask[] {
   const wanted = names.filter(
-    ({ searchedSince, confirmedBy }) => searchedSince === null && (backups.length === 0 || confirmedBy.length > 0),
+    ({ searchedSince, confirmedBy, hasLapsed = false }) =>
+      searchedSince === null && (backups.length === 0 || confirmedBy.length > 0 || hasLapsed),
   );
   if (ownDecision === 'approve')
     return wanted
@@ -46,7 +48,8 @@ export function findHeirsTask(facts: CaseFacts, backup: CaseBackupFacts, terms: 
   const hasOnlyCopies = willing.length > 0 && byCopy.length === willing.length;
   if (facts.ownDecision === 'approve') {
     const own = matches.find(({ by }) => by.index === self);
-    if (own === undefined) return { kind: 'match', occasion: '' };
+    if (own === undefined || (!countsIn(ballot, own) && !declined.includes(own)))
+      return { kind: 'match', occasion: '' };
     // An approver that saw the original may never match.
     const isUnchecked = hasOnlyCopies || backup.state.heirs?.refusal?.code === 'DEATH_UNCHECKED';
     const canHelp = isUnchecked && byCopy.some(({ guardian }) => guardian === self);

@@ -28,6 +28,8 @@ export interface KeyFacts extends Subject {
   readonly signatures: readonly (Opinion & { readonly isOldRule: boolean })[];
   /** Requests that no quorum has answered: to move the date later, or with a null `since` to revoke the override. */
   readonly revocations: readonly (Opinion & { readonly knownAt: number })[];
+  /** Set if guardians had begun to sign it before a reshare. Those signatures do not count in this config. */
+  readonly hasLapsed?: boolean;
   /** The override that a quorum has signed, while it stands. */
   readonly standing: (OverriddenKey & { readonly isOldRule: boolean }) | null;
   /** Whether it has been revoked. */
@@ -72,7 +74,13 @@ export function keyFactsOf(
       ({ since, knownAt }) => since === null || (isSince([quorum?.since ?? null], since) && isSince(ends, knownAt)),
     )
     .sort((a, b) => compareTimes(a.since, b.since));
+  const hasLapsed =
+    periods.length === 0 &&
+    claim.overrides.some(
+      (each) => isAbout(each) && each.by.configId !== membership.current.id && !rejecters.includes(each.guardian),
+    );
   return {
+    ...(hasLapsed && quorum === null && !isRevoked && { hasLapsed }),
     ownerKey,
     backupId,
     signatures: lastOfEach(signatures),

@@ -33,14 +33,15 @@ export function findRevocationTask(
  * @param actTimes - when the key did something that bears on the item
  */
 export function findDateTask(
-  { ownerKey, backupId, standing, signatures }: KeyFacts,
+  { ownerKey, backupId, standing, signatures, hasLapsed = false }: KeyFacts,
   self: number,
   actTimes: readonly number[],
 ): CaseTask | null {
   const dated = signatures.filter(({ isOldRule }) => !isOldRule);
   const own = dated.find(({ guardian }) => guardian === self);
   const task = { kind: 'override', backupIds: [backupId], occasion: [ownerKey, standing?.since].join('/') } as const;
-  if (standing === null || standing.isOldRule) return dated.length > 0 && own === undefined ? task : null;
+  if (standing === null || standing.isOldRule)
+    return (dated.length > 0 || hasLapsed) && own === undefined ? task : null;
   const asked = earliest(...dated.map(({ since }) => since));
   const agreed = earliest(standing.since, own?.since);
   if (asked === null || agreed === null) return null;

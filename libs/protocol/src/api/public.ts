@@ -5,6 +5,7 @@
 import * as z from 'zod';
 import { kemOffer } from '../claims/session-kem.js';
 import { CLAIM_STATUSES } from '../decision/status/claim-state.js';
+import { VOIDING_CAUSES } from '../decision/votes/cutoff.js';
 import { LIMITS } from '../limits.js';
 import { inviteUse } from '../invite/invite-use.js';
 import { membershipRecord } from '../membership/verify-membership.js';
@@ -179,6 +180,10 @@ export const claimQueryResponse = z.object({
   delayEndsAt: timestampField.nullable(),
   /** True while a pause holds an item back. The dates include it. */
   hasPause: z.boolean().optional(),
+  /** Why guardians have to sign again; absent once enough have. */
+  voidedBy: z.enum(VOIDING_CAUSES).optional(),
+  /** Approvals signed before this time do not count, because the guardians have restarted all waits. */
+  forgottenAt: timestampField.optional(),
   /** True after the certificate if this node was restored and releases nothing for now. Its dates are then only lower bounds. */
   hasRecordGap: z.boolean().optional(),
   /** The dispute that ends first, among the listed items and those that make the claim `vetoed`. */

@@ -2,6 +2,8 @@
 import { LIMITS } from '../limits.js';
 import type { WillStatus } from '../decision/will-status.js';
 import type { ClaimKind } from '../decision/votes/claim-rules.js';
+import type { VoidingCause } from '../decision/votes/cutoff.js';
+import type { Voiding } from '../decision/owner/federation-history.js';
 import type { ClaimStatus } from '../decision/status/claim-state.js';
 
 /** The steps that end a claim. */
@@ -14,7 +16,7 @@ export const CLAIMANT_EVENTS = [
   'approval',
   /** q guardians have approved an inheritance claim, and have yet to match the backups. */
   'approved',
-  /** A reshare for theft has voided the approvals. */
+  /** Guardians have to sign again. */
   'voided',
   'missing-documents',
   'missing-death-check',
@@ -83,8 +85,10 @@ export interface ClaimantFacts {
   readonly afterRestore?: 'paused' | number | undefined;
   /** Whether guardians have yet to restart all waits, so that nobody knows when anything opens. */
   readonly isDateUnknown?: boolean;
-  /** The epoch whose reshare for theft voided this claim's approvals, if any did. */
-  readonly voidedIn?: number | undefined;
+  /** From `voidingsOf`. */
+  readonly voidings?: readonly Pick<Voiding, 'cause' | 'since'>[];
+  /** Why guardians still have to sign again, if they do. */
+  readonly voidedBy?: VoidingCause | undefined;
   /** Whether the claim can only reach older versions, which open to new claims alone. */
   readonly needsNewClaim?: boolean;
   /** Whether guardians have moved to override the owner key, which can restart a stopped wait. */
@@ -111,6 +115,8 @@ export interface ClaimantStep {
   readonly isEnding: boolean;
   /** Set if a dispute has `stopped` the claim. It then goes on at `date`, or needs an override if that is null. */
   readonly isDisputed?: true;
+  /** Why the approvals were `voided`. */
+  readonly cause?: VoidingCause;
   /** Set if the wait is yet to be `restarted`. The claimant is then told whom she is waiting for. */
   readonly isDateUnknown?: true;
   /** The end of the wait or the expiry, in milliseconds since 1970. */
@@ -151,7 +157,7 @@ function step(event: ClaimantEvent, { repeat, ...details }: StepDetails = {}): C
  */
 export function findClaimantStep(facts: ClaimantFacts, now: number): ClaimantStep | null {
   const found = findUsualStep(facts, now);
-  return found && afterRestart(afterTheft(afterRenewal(afterObjection(found, facts), facts), facts), facts);
+  return found && afterRestart(afterVoiding(afterRenewal(afterObjection(found, facts), facts), facts), facts);
 }
 
 /** A pause outdates the dates in earlier mail, so those steps are sent once more, and a wait's mail says why (promise 10). */
@@ -173,10 +179,15 @@ function afterRenewal(found: ClaimantStep, { items }: ClaimantFacts): ClaimantSt
 }
 
 /** A claim that has lost its approvals goes through its steps again, and the first one says why (promise 7). */
-function afterTheft(found: ClaimantStep, { voidedIn, status, isApproved }: ClaimantFacts): ClaimantStep {
-  if (voidedIn === undefined || found.isEnding || (status === 'released' && !isApproved)) return found;
-  const event = found.key === 'admitted' ? 'voided' : found.event;
-  return { ...found, event, key: `${found.key}/theft/${String(voidedIn)}` };
+function afterVoiding(found: ClaimantStep, facts: ClaimantFacts): ClaimantStep {
+  const { voidings = [], voidedBy: cause, status, isApproved, approvalsNeeded: total, expiresAt: date } = facts;
+  if (found.isEnding || (status === 'released' && !isApproved)) return found;
+  const isFirst = cause !== undefined && ['admitted', 'approved', 'missing-approvals'].includes(found.key);
+  // A lower quorum leaves every running wait alone, so it repeats no later step.
+  const last = voidings.findLast((each) => isFirst || each.cause !== 'lower-quorum');
+  if (last === undefined) return found;
+  const key = `${found.key}/${last.cause}/${String(last.cause === 'restart' ? last.since.at : last.since.epoch)}`;
+  return isFirst ? { ...step('voided', { total, date }), key, cause } : { ...found, key };
 }
 
 function afterRestart(found: ClaimantStep, facts: ClaimantFacts): ClaimantStep | null {

@@ -9,7 +9,6 @@
  * `releaseDecision` then answers one request from the result. Comments cite the promises of docs/promises.md by number, and
  * docs/protocol/owner.md names the function for each question. Times are milliseconds since 1970.
  */
-import type { Membership } from '../membership/membership.js';
 import { hasRecordGap, memoryOf } from '../membership/memory.js';
 import { isAtStake, lineageOf, versionsUnder, type ClaimedVersion } from './claimed-versions.js';
 import { approvalsVoidedAt, deadlineOf, defaultsSince } from './owner/federation-history.js';
@@ -18,6 +17,7 @@ import { takeOversOf } from './owner/key-chain.js';
 import { deriveOwners, type OwnerState } from './owner/owner-state.js';
 import type { ClaimRecord, ItemRecord, ReleaseRecord } from './owner/records.js';
 import { duringRecordGap } from './record-gap.js';
+import { lacksCertificate } from './status/backup-state.js';
 import { claimState, isFinalClaimStatus, type ClaimState, isClosedByRejections } from './status/claim-state.js';
 import type { Viewpoint } from './target.js';
 import { viewerOf } from './theft/reach.js';
@@ -57,22 +57,26 @@ export function deriveClaim(record: ClaimRecord, identity: IdentityRecord, viewp
   const wills = owners.flatMap((owner) => willsUnder(claim, owner, viewpoint));
   const { claimId, kind, openedAt, admittedAt, ballots } = claim;
   const memory = memoryOf(membership);
+  const backups = [...versions.filter(isAtStake), ...wills.filter(isWillAtStake)].map((each) => each.state);
+  const decidedBy = deadlineOf(claim, membership, now);
+  const wasVoided = approvalsVoidedAt(claim, membership) !== null;
   const state = claimState({
     claimId,
     kind,
     openedAt,
     admittedAt,
     ballots,
-    decidedBy: deadlineOf(claim, membership),
-    lastsUntil: claim.lastsUntil,
+    decidedBy,
+    // A claim that is still approved needs the new time too, if an item asks for more approvals than it had.
+    lastsUntil: wasVoided && backups.some(lacksCertificate) ? decidedBy : claim.lastsUntil,
     // A claim is also withdrawn, without a statement, when a later claim continues it.
     isWithdrawn: claim.isWithdrawn || claim.stored.status === 'withdrawn',
-    backups: [...versions.filter(isAtStake), ...wills.filter(isWillAtStake)].map((each) => each.state),
+    backups,
     defaultDelaySeconds: defaultsSince(membership, openedAt).policies[claimRules(kind).delay],
-    restarts: memory.restarts,
+    memory,
     now,
   });
-  const status = wasReleasedBeforeTheft(claim, openings, membership) ? 'released' : state.status;
+  const status = wasVoided && wasReleased(claim, openings) ? 'released' : state.status;
   return {
     state: withStoredEnd({ ...state, status }, claim, now),
     ...decisiveBallot(claim),
@@ -118,13 +122,11 @@ function unplacedReleases(openings: readonly Opening[], owners: readonly OwnerSt
 }
 
 /**
- * A claim still shows as released after a reshare for theft has voided its approvals (promise 10). Without approvals, an
+ * A claim still shows as released after its approvals have become void (promise 10). Without approvals, an
  * inheritance claim covers no version that could show the release.
  */
-function wasReleasedBeforeTheft(claim: ClaimRecord, openings: readonly Opening[], membership: Membership): boolean {
-  if (approvalsVoidedAt(claim, membership) === null) return false;
-  return openings.some(({ claimId, isReleased }) => claimId === claim.claimId && isReleased);
-}
+const wasReleased = (claim: ClaimRecord, openings: readonly Opening[]): boolean =>
+  openings.some(({ claimId, isReleased }) => claimId === claim.claimId && isReleased);
 
 /**
  * No later policy, item or sign of life revives a claim that has ended (promise 10). A released claim keeps its status, and

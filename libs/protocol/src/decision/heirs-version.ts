@@ -61,8 +61,8 @@ export function heirsVersionState(
     pause: pauseOn(item, claim),
     holds: effectiveHolds(heirs.holds),
     earlier: heirs.continues === null ? null : inheritedFrom(heirs.continues, target, viewpoint),
-    decidedBy: latest(deadlineOf(claim, membership), extended),
-    restarts: memoryOf(membership).restarts,
+    decidedBy: latest(deadlineOf(claim, membership, viewpoint.now), extended),
+    memory: memoryOf(membership),
     vetoed: item.filterEffective(claim.vetoes).length > 0,
     overriddenAt: overrideFor(item, claim),
     ...warningOf(heirs, backupId),
@@ -93,7 +93,7 @@ function inheritedFrom(
   const progress = earlierClaim(found.state, {
     ...warningOf(heirs, backupId),
     isRejected: isClosedByRejections(claim.ballots, claim.claimId),
-    decidedBy: latest(deadlineOf(claim, viewpoint.membership), found.state.extendedUntil),
+    decidedBy: latest(deadlineOf(claim, viewpoint.membership, viewpoint.now), found.state.extendedUntil),
     isSamePerson,
     holds: effectiveHolds(heirs.holds),
   });

@@ -1,6 +1,6 @@
 /** Applies the rules of recovery to one version of an owner's item. Times are milliseconds since 1970. */
 import type { Membership } from '../membership/membership.js';
-import { memoryOf } from '../membership/memory.js';
+import { afterStandstills, memoryOf } from '../membership/memory.js';
 import { addSeconds, latest } from '../times.js';
 import { policyInForce } from './conditions/policy-in-force.js';
 import { defaultsSince } from './owner/federation-history.js';
@@ -37,9 +37,11 @@ export function restartedState(
   membership: Membership,
 ): BackupState {
   const { recoveryDelaySeconds } = defaultsSince(membership, openedAt).policies;
+  const memory = memoryOf(membership);
   const deadlineOf = ({ waitingSince, releasableAt }: BackupState): number | null => {
-    const delayEndsAt = addSeconds(waitingSince, recoveryDelaySeconds);
-    return releasableAt === null ? null : latest(recoveryDeadline({ delayEndsAt }, releasableAt), facts.extendedUntil);
+    if (releasableAt === null) return null;
+    const end = recoveryDeadline({ delayEndsAt: addSeconds(waitingSince, recoveryDelaySeconds) }, releasableAt);
+    return latest(afterStandstills(releasableAt, end, memory, facts.now), facts.extendedUntil);
   };
   const stateFrom = ({ waitsFrom, ...start }: WaitStart): BackupState => {
     const started = {
@@ -50,5 +52,7 @@ export function restartedState(
     const unpaused = backupState(started);
     return isPausedInTime(pause, deadlineOf(unpaused)) ? backupState({ ...started, pause }) : unpaused;
   };
-  return stateFrom(findWaitStart(committedAt, memoryOf(membership).restarts, (start) => deadlineOf(stateFrom(start))));
+  const state = stateFrom(findWaitStart(committedAt, memory.restarts, (start) => deadlineOf(stateFrom(start))));
+  const extendedUntil = (memory.standstills ?? []).length === 0 ? null : deadlineOf(state);
+  return extendedUntil === null ? state : { ...state, extendedUntil };
 }

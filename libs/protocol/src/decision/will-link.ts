@@ -4,6 +4,7 @@ import { reachable, takeOversOf } from './owner/key-chain.js';
 import type { ItemState, OwnerState } from './owner/owner-state.js';
 import type { ClaimRecord, WillMatch } from './owner/records.js';
 import type { VersionState } from './owner/versions.js';
+import { countsIn, hasLatestCutoff } from './votes/cutoff.js';
 import type { Ballot, KnownVote } from './votes/vote.js';
 
 export interface WillLink {
@@ -18,6 +19,8 @@ export interface WillLink {
   readonly matchedBallots: readonly Ballot<KnownVote>[];
   /** The indexes of the approving guardians whose matches count. */
   readonly matchedBy: readonly number[];
+  /** Those of them who have matched since a quorum was last lowered. */
+  readonly recentlyMatchedBy: readonly number[];
 }
 
 /**
@@ -31,10 +34,13 @@ export function willLinkOf(item: ItemState, owner: OwnerState, claim: ClaimRecor
     (each) => each.backupId === backupId && each.ownerKey === ownerKey,
   );
   const matchedBallots = claim.ballots.map((ballot) => onlyMatchers(ballot, matches));
-  const approvals = matchedBallots.flatMap(({ votes }) => votes.filter((each) => isUpheld(each, votes)));
+  const approvalsIn = (ballots: readonly Ballot<KnownVote>[]): KnownVote[] =>
+    ballots.flatMap(({ votes }) => votes.filter((each) => isUpheld(each, votes)));
+  const approvals = approvalsIn(matchedBallots);
+  const recent = approvalsIn(matchedBallots.filter((ballot) => hasLatestCutoff(ballot, matchedBallots)));
   const linkedAt = earliest(provenAt, ...approvals.map(({ knownAt }) => knownAt));
-  const matchedBy = [...new Set(approvals.map(({ vote }) => vote.by.index))];
-  const link = { linkedAt, provenAt, hasBackup, matchedBallots, matchedBy };
+  const matchers = { matchedBy: signersOf(approvals), recentlyMatchedBy: signersOf(recent) };
+  const link = { linkedAt, provenAt, hasBackup, matchedBallots, ...matchers };
   if (provenAt !== null) return { kind: 'backup', ...link };
   return { kind: linkedAt === null ? null : 'match', ...link };
 }
@@ -63,15 +69,18 @@ function findProof(item: ItemState, owner: OwnerState, { claimId, covers }: Clai
   };
 }
 
-/** Keeps the approvals that a match has followed, dated by it. A reshare for theft thus voids matches with the approvals. */
-function onlyMatchers({ config, votes }: Ballot<KnownVote>, matches: readonly WillMatch[]): Ballot<KnownVote> {
-  const dated = votes.flatMap(({ vote, knownAt }): KnownVote[] => {
+/** Keeps the approvals whose guardians have matched the will, dated by the match. */
+function onlyMatchers(ballot: Ballot<KnownVote>, matches: readonly WillMatch[]): Ballot<KnownVote> {
+  const counted = matches.filter(({ by, issuedAt }) => countsIn(ballot, { by, body: { issuedAt } }));
+  const votes = ballot.votes.flatMap(({ vote, knownAt }): KnownVote[] => {
     if (vote.decision === 'reject') return [{ vote, knownAt }];
-    const own = matches.find(({ by }) => by.index === vote.by.index && by.epoch >= vote.by.epoch);
+    const own = counted.find(({ by }) => by.index === vote.by.index);
     return own === undefined ? [] : [{ vote, knownAt: Math.max(knownAt, own.knownAt) }];
   });
-  return { config, votes: dated };
+  return { ...ballot, votes };
 }
+
+const signersOf = (votes: readonly KnownVote[]): number[] => [...new Set(votes.map(({ vote }) => vote.by.index))];
 
 const isUpheld = ({ vote: { by } }: KnownVote, votes: readonly KnownVote[]): boolean =>
   votes.every(({ vote }) => vote.by.index !== by.index || vote.decision === 'approve');

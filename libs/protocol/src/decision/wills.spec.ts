@@ -27,7 +27,13 @@ function recovered(more?: object, seedKey?: string) {
 
 function match(claim: Claim, guardians = QUORUM, ownerKey = 'phone'): void {
   const { story, changes } = claim;
-  const added = guardians.map((index) => ({ backupId: 'will', ownerKey, by: story.by(index), knownAt: story.now }));
+  const added = guardians.map((index) => ({
+    backupId: 'will',
+    ownerKey,
+    by: story.by(index),
+    issuedAt: story.now,
+    knownAt: story.now,
+  }));
   claim.changes = { wills: { ...changes.wills!, matches: [...changes.wills!.matches, ...added] } };
 }
 

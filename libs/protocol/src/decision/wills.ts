@@ -113,7 +113,7 @@ function deriveClaimedWill(
     // A will that had left the name before the claim opened neither prolongs the claim nor alarms its holder.
     link: isReached(renamedAt, claim.openedAt) ? null : link.kind,
     hasBackup: link.hasBackup,
-    matchedBy: link.matchedBy,
+    matchedBy: wait.certificate === null && taken === undefined ? link.recentlyMatchedBy : link.matchedBy,
     vetoedBy: [...new Set(objections.map(({ by }) => by))].sort(),
     isDisputed: objections.length > 0 && objections.every((each) => isDoubted(item.record, each)),
     objectedAt: earliest(version.deletedAt, ...objections.map(({ receivedAt }) => receivedAt)),

@@ -14,11 +14,19 @@ export interface Memory {
   readonly restarts: readonly number[];
   /** Whether guardians were restored by declaration, and this node has yet to find q who have forgotten nothing. Peers are not told. */
   readonly isInDoubt?: boolean;
+  /** The times during which it released nothing for either reason, oldest first. */
+  readonly standstills?: readonly Standstill[];
+}
+
+export interface Standstill {
+  readonly from: number;
+  /** Null while it lasts. */
+  readonly to: number | null;
 }
 
 export const WHOLE_MEMORY: Memory = { knownUntil: null, restarts: [] };
 
-/** How many restarts a node keeps and reports. */
+/** How many restarts, and how many standstills, a node keeps and reports. */
 export const MAX_RESTARTS = 16;
 
 /** The memory in a node's membership. */
@@ -52,4 +60,29 @@ export function findInheritedRestarts(
 ): readonly number[] | null {
   const whole = [...reports.values()].filter((each) => !hasRecordGap(each)).map(({ restarts }) => restarts);
   return whole.sort((a, b) => latest(0, ...a) - latest(0, ...b))[size.approvalThreshold - 1] ?? null;
+}
+
+/**
+ * Moves the end of a claimant's time by the part of it in which the node stood still (promise 7). If she has until 31 May, a
+ * standstill from 20 May to 10 June gives her until 21 June. One that begins on 1 June revives nothing.
+ */
+export function afterStandstills(start: number, end: number, { standstills = [] }: Memory, now: number): number {
+  return standstills.reduce(
+    (moved, { from, to }) => (from > moved ? moved : moved + Math.max(0, (to ?? now) - latest(from, start))),
+    end,
+  );
+}
+
+/** Ends a standstill. A node that came later takes over the t-th longest list of the others, which an honest guardian reaches. */
+export function endedStandstills(
+  own: Memory,
+  others: readonly Memory[],
+  { recoverThreshold }: FederationSize,
+  now: number,
+): readonly Standstill[] {
+  const ended = ({ standstills = [] }: Memory) =>
+    standstills.map(({ from, to }) => ({ from, to: earliest(now, to) })).slice(-MAX_RESTARTS);
+  const lengthOf = (list: ReturnType<typeof ended>): number => list.reduce((sum, { from, to }) => sum + to - from, 0);
+  const agreed = others.map(ended).sort((a, b) => lengthOf(b) - lengthOf(a))[recoverThreshold - 1] ?? [];
+  return lengthOf(agreed) > lengthOf(ended(own)) ? agreed : ended(own);
 }

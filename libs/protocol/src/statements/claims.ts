@@ -135,6 +135,8 @@ export const vote = defineStatement('vote', 'guardian', {
   death: deathProof.optional(),
   /** Only in a rejection. */
   reason: voteReason.optional(),
+  /** The approval that this one succeeds, if the same key signed it. Without this, two approvals are an equivocation. */
+  replaces: statementIdField.optional(),
 });
 
 /** The owner blocks a claim on one backup. The claim continues for other backups of the same identity. */

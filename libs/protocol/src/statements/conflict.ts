@@ -21,7 +21,7 @@ function conflictParts(body: AnyBody): readonly (string | number)[] | null {
     case 'ticket':
       return [body.manifestId, body.path, body.attempt];
     case 'vote':
-      return [body.claimId, body.decision];
+      return [body.claimId, body.decision, ...(body.replaces === undefined ? [] : [body.replaces])];
     case 'match':
       return [body.claimId, body.number];
     case 'hold':

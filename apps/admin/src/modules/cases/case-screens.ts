@@ -91,7 +91,7 @@ export function openFlows(caseView: CaseView, self: number | null, now: number):
   return [
     ...lasting,
     ...when(caseView.progress.stage === 'unadmitted', 'admit'),
-    ...when(caseView.ownDecision === null, 'vote'),
+    ...when(caseView.ownDecision === null || caseView.needsVote, 'vote'),
     ...(caseView.ownDecision === 'approve' ? approverFlows(caseView, self) : []),
     ...when(caseView.ownDecision !== 'reject', 'reject'),
     ...caseView.backups.flatMap(({ manifestId, isSuperseded, guesses }) =>

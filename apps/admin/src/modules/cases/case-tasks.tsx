@@ -27,8 +27,16 @@ export function TaskNotice(props: { readonly caseView: CaseView; readonly mayAct
   );
 }
 
-export function OwnVote({ caseView: { ownDecision } }: { readonly caseView: CaseView }): React.JSX.Element | null {
+/** Shows this guardian's vote, or why guardians have to sign again. */
+export function OwnVote({ caseView }: { readonly caseView: CaseView }): React.JSX.Element | null {
   const { t } = useTranslation();
+  const { ownDecision, voidedBy, progress } = caseView;
+  if (voidedBy !== undefined && progress.tasks.length > 0)
+    return (
+      <Alert color="yellow" role="status">
+        {t(`vote.voided.${voidedBy}`)}
+      </Alert>
+    );
   if (ownDecision === null) return null;
   return (
     <Alert color={ownDecision === 'approve' ? 'green' : 'red'} icon={<Icon name="check" />} role="status">

@@ -148,6 +148,6 @@ function willFactsOf(snapshot: ClaimSnapshot): BackupFacts[] {
       isOverridden: will.overriddenAt !== null,
       guesses: null,
     };
-    return [will.link === 'backup' ? facts : { ...facts, matchedBy }];
+    return [will.link === 'backup' ? facts : { ...facts, matchedBy, wasMatched: will.link !== null }];
   });
 }

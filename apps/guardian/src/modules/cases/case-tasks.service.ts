@@ -9,7 +9,7 @@ import {
   isInCaseGroup,
   undecidedProgress,
 } from '@wardkeep/operator';
-import type { Membership } from '@wardkeep/protocol/internal';
+import { cutoffOf, findForgottenAt, type Membership } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database, type Tx } from '../../platform/database/index.js';
 import { NonceRepository } from '../../platform/nonces/nonce.repository.js';
@@ -83,9 +83,9 @@ export class CaseTasksService {
   }
 
   async listWaiting(): Promise<readonly WaitingTask[]> {
-    // A reshare after a theft voids all approvals, so every task after it is a new one.
-    const chain = (await this.federation.find())?.chain ?? [];
-    const since = chain.findLast(({ config }) => config.statement.body.afterTheft)?.config.epoch ?? 0;
+    const membership = await this.federation.find();
+    // Guardians have to sign again after a cutoff, so every task after it is a new one.
+    const since = membership === null ? '' : occasionOf(membership);
     return (await this.listActive()).flatMap(({ claim: { claim_id: claimId }, tasks }) =>
       tasks.map(({ kind, occasion }) => ({ claimId, kind, key: [claimId, since, kind, occasion].join('/') })),
     );
@@ -141,6 +141,11 @@ export class CaseTasksService {
     }
     return cases;
   }
+}
+
+function occasionOf(membership: Membership): string {
+  const { epoch, at } = cutoffOf(membership.current, membership.chain, findForgottenAt(membership));
+  return [epoch === 1 ? 0 : epoch, ...(at === 0 ? [] : [at])].join('/');
 }
 
 function needsEvaluation({ status, admitted_at: admittedAt, vetoes, overrides, votes, pauses }: ActiveClaim): boolean {

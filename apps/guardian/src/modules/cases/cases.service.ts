@@ -16,7 +16,7 @@ import { SettingsRepository } from '../../platform/settings/settings.repository.
 import { LIVE } from '../claims/claim-queries.js';
 import { ClaimRepository } from '../claims/claim.repository.js';
 import { ClaimIdentityService } from '../claims/identity/claim-identity.service.js';
-import type { ClaimSnapshot } from '../claims/status/claim-snapshot.js';
+import { type ClaimSnapshot, findVoidingCause, itemsOf } from '../claims/status/claim-snapshot.js';
 import { DismissalService } from '../claims/pause/dismissal.service.js';
 import { ClaimStatusService } from '../claims/status/claim-status.service.js';
 import { acceptedOf } from '../statements/accepted-statements.js';
@@ -99,6 +99,7 @@ export class CasesService {
     const objections = await this.dismissals.list(snapshot.facts, this.tasks.findOwnIndex(membership));
     const notes = await this.notes.list(claimId);
     const people = await this.heirs.openPeople(snapshot);
+    const voidedBy = findVoidingCause(snapshot, itemsOf(snapshot));
     return {
       ...(await this.summarize(snapshot, identity)),
       lastNote: notes.at(-1)?.text ?? null,
@@ -107,6 +108,7 @@ export class CasesService {
       identity,
       path: claim.path,
       approvedAt: state.approvedAt,
+      ...(voidedBy !== undefined && { voidedBy }),
       rejectionsToClose: ballot.config.size.rejectionsToClose,
       ...(await this.backups.describeAll(snapshot, people)),
       earlierClaims: others
@@ -186,7 +188,7 @@ export class CasesService {
       rejections: rejecters.size,
       approvalsNeeded: ballot.config.size.approvalThreshold,
       ownDecision,
-      needsVote: ownDecision === null && tasks.some(({ kind }) => kind === 'vote' || kind === 'check-death'),
+      needsVote: tasks.some(({ kind }) => kind === 'vote' || (kind === 'check-death' && ownDecision === null)),
       isUnadmitted: progress.stage === 'unadmitted',
       progress: {
         ...progress,

@@ -5,6 +5,7 @@ import {
   type Membership,
   parseEnvelopeOf,
   type SignedBy,
+  tallyBallot,
   type Unlock,
 } from '@wardkeep/protocol/internal';
 import { type ClaimSnapshot, admittingGuardians, findApproval } from '../claims/status/claim-snapshot.js';
@@ -34,12 +35,16 @@ export function decisionOf(snapshot: ClaimSnapshot, index: number | undefined): 
   return findApproval(snapshot, index) === undefined ? null : 'approve';
 }
 
-export function voteViews({ facts, ballot, tally, membership }: ClaimSnapshot): CaseView['votes'] {
-  const counted = new Set(ballot.votes.map(({ vote }) => vote));
+export function voteViews({ claim, facts, ballot, ballots, membership }: ClaimSnapshot): CaseView['votes'] {
+  const counted = new Set(
+    [ballot, ballots.at(-1) ?? ballot].flatMap((each) => [
+      ...each.votes.flatMap(({ vote }) => (vote.decision === 'reject' ? [vote] : [])),
+      ...tallyBallot(each, claim.claim_id).approvals.values(),
+    ]),
+  );
   return facts.votes.map(({ vote, knownAt }) => {
     const { body, id, text } = vote.statement;
     const { method = null, documents, reason = null, death, issuedAt } = body;
-    const isInForce = vote.decision === 'reject' || tally.approvals.get(vote.guardian) === vote;
     const view = {
       id,
       ...signerOf(vote.by, membership),
@@ -51,7 +56,7 @@ export function voteViews({ facts, ballot, tally, membership }: ClaimSnapshot): 
       issuedAt,
       knownAt,
     };
-    return { ...view, counts: counted.has(vote) && isInForce, text };
+    return { ...view, counts: counted.has(vote), text };
   });
 }
 

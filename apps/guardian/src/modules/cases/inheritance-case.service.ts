@@ -3,6 +3,7 @@ import { type CaseBackup, type CaseView, findNamingPolicy } from '@wardkeep/oper
 import {
   type ClaimantDetails,
   claimRules,
+  countsIn,
   effectiveMatches,
   findPendingChange,
   identityInputOf,
@@ -70,15 +71,17 @@ export class InheritanceCaseService {
   }
 
   async describe(snapshot: ClaimSnapshot, people: People): Promise<HeirsView | null> {
-    const { claim, facts, membership, state } = snapshot;
+    const { claim, facts, membership, state, ballot } = snapshot;
     if (!claimRules(claim.kind).isForHeirs) return null;
     const details = await this.identities.findDetails(claim);
     const names = details === null ? [] : [details.identity, ...(details.otherNames ?? [])];
     const { joins, matches, holds } = inheritanceFactsOf(facts);
-    const matchesInForce = new Set([...effectiveMatches(matches).values()].map(({ id }) => id));
+    const matchesInForce = new Set(
+      [...effectiveMatches(matches).values()].flatMap((each) => (countsIn(ballot, each) ? [each.id] : [])),
+    );
     const rivals = await this.claims.listRivals(this.db, claim.claim_id);
     return {
-      names: (await this.people.listNames(snapshot)).map(({ searchedSince, ...name }, at) => ({
+      names: (await this.people.listNames(snapshot)).map(({ searchedSince, hasLapsed: _hasLapsed, ...name }, at) => ({
         ...name,
         identity: this.viewOf(names[at]),
         isSearched: searchedSince !== null,

@@ -40,6 +40,7 @@ export class MatchService {
         .matches.filter(({ by }) => by.index === index)
         .map(({ body }) => body.number);
       const fields = { claimId, configId, number: Math.max(0, ...numbers) + 1, ...request };
+      await this.decisions.renewApproval(tx, snapshot, operator);
       const statement = await this.federation.sign('match', fields);
       await this.decisions.record(tx, statement, operator, 'case.match');
     });

@@ -70,7 +70,7 @@ export class MeetingService {
     if (!isAlive) return false;
     // Storing a statement settles its claim, which calls this again for whatever is left to sign.
     if (await this.#revokeNext(tx, death, facts, membership)) return true;
-    const ballots = ballotsOf(facts.votes, facts.vouches, membership);
+    const ballots = meetingBallots(facts, membership);
     const { rejecters } = tallyBallot(ballots.at(-1) ?? ballots[0], claimId);
     if (death.expires_at < this.clock.now() || rejecters.has(self) || isClosedByRejections(ballots, claimId))
       return false;
@@ -150,7 +150,7 @@ export class MeetingService {
     const factsOf = await this.facts.ofEach(reader, ids);
     return recoveries.flatMap((recovery) => {
       const facts = factsOf(recovery.claim_id);
-      const ballots = ballotsOf(facts.votes, facts.vouches, membership);
+      const ballots = meetingBallots(facts, membership);
       const seen = findSeenAlive({ claimId: recovery.claim_id, ballots }, laterMeetingsOf(facts));
       return seen === null ? [] : [{ recovery, seen }];
     });
@@ -173,3 +173,7 @@ const findingsOn = ({ kindStatements }: KnownFacts, recovery: ClaimRow) =>
     .filter(({ type }) => type === 'other-person')
     .map((row) => acceptedOf(row, 'other-person'))
     .filter(({ body }) => body.recoveryId === recovery.claim_id);
+
+/** A restart of all waits voids an approval, but not the fact that a guardian met her alive (promise 5). */
+const meetingBallots = ({ votes, vouches }: KnownFacts, membership: Membership) =>
+  ballotsOf(votes, vouches, membership, null);

@@ -52,6 +52,7 @@ export class NameConfirmationService {
       if (findApproval(snapshot, index) === undefined)
         throw claimProblem('NOT_APPROVED_HERE', 'approve the claim first, with every name that the documents prove');
       if (nameStateOf(nameDigest, nameFactsOf(snapshot)).confirmedBy.includes(index)) return;
+      await this.decisions.renewApproval(tx, snapshot, operator);
       const statement = await this.federation.sign('name-confirmation', { claimId, nameDigest, proof });
       await this.decisions.record(tx, statement, operator, 'case.confirm-name');
     });

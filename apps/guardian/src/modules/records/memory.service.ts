@@ -2,6 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import type { AfterRestoreResponse } from '@wardkeep/operator';
 import {
   earliest,
+  endedStandstills,
   findInheritedRestarts,
   type GuardianIndex,
   hasRecordGap,
@@ -17,10 +18,12 @@ import type { OperatorCaller } from '../../platform/http/index.js';
 import { LOG, type Log } from '../../platform/logging/logger.js';
 import { RollbackService } from '../../platform/rollback/rollback.service.js';
 import { claimProblem } from '../claims/claim-problems.js';
+import { ClaimRepository } from '../claims/claim.repository.js';
+import { ClaimSettlementService } from '../claims/status/claim-settlement.service.js';
 import { OwnerNotificationRepository } from '../inheritance/owner-notification.repository.js';
 import { FederationService } from '../membership/federation.service.js';
 import { MembershipRepository } from '../membership/membership.repository.js';
-import { declarationsOf, MemoryRepository, type StoredMemory } from '../membership/memory.repository.js';
+import { declarationsOf, leavesDoubt, MemoryRepository, type StoredMemory } from '../membership/memory.repository.js';
 import { AgreedClockService } from '../peers/agreed-clock.service.js';
 import { PeerStatusService } from '../peers/peer-status.service.js';
 import { PeerClient } from '../peers/peer.client.js';
@@ -50,6 +53,8 @@ export class MemoryService {
     private readonly status: PeerStatusService,
     private readonly transfer: RecordTransferService,
     private readonly warnings: OwnerNotificationRepository,
+    private readonly claims: ClaimRepository,
+    private readonly settlement: ClaimSettlementService,
     private readonly audit: AuditRepository,
     @Inject(LOG) private readonly log: Log,
   ) {}
@@ -64,8 +69,8 @@ export class MemoryService {
   /** What this node tells its peers. It vouches for nothing while it is still fetching its own records. */
   async report(): Promise<Memory> {
     const isBehind = this.rollback.isRolledBack || this.federation.lacksParts || this.federation.isSuperseded;
-    const { knownUntil, restarts } = await this.memories.get();
-    return { knownUntil: knownUntil ?? (isBehind ? await this.#fileDate() : null), restarts };
+    const { knownUntil, restarts, standstills } = await this.memories.get();
+    return { knownUntil: knownUntil ?? (isBehind ? await this.#fileDate() : null), restarts, standstills };
   }
 
   /** Call it before a restored node acts. Those who acknowledged it may have declared, and forgotten as much. */
@@ -90,13 +95,18 @@ export class MemoryService {
     const declarations = declarationsOf(await this.federation.current());
     const reports = await this.#collect(witnesses);
     const gaps = [...reports.values()].flatMap(({ knownUntil }) => knownUntil ?? []);
-    if (findInheritedRestarts(reports, size) === null) return gaps;
+    if (findInheritedRestarts(reports, size) === null) return this.#stayInDoubt(gaps);
     // The records are fetched after the reports, because a guardian may have closed its own gap only just now.
     const whole = [...reports].filter(([, memory]) => !hasRecordGap(memory));
     const fetched = await this.transfer.fetchFrom({ ...witnesses, awaited: whole.map(([index]) => index) });
     const restarts = findInheritedRestarts(new Map(whole.filter(([index]) => fetched.has(index))), size);
-    if (restarts === null) return gaps;
-    await this.#update((tx, stored) => this.#resume(tx, { ...stored, declarations }, restarts));
+    if (restarts === null) return this.#stayInDoubt(gaps);
+    const others = whole.map(([, memory]) => memory);
+    await this.#update((tx, stored) => {
+      const standstills = endedStandstills(stored, others, size, this.clock.now());
+      return this.#resume(tx, { ...stored, declarations, standstills }, restarts);
+    });
+    await this.#settleClaims();
     return null;
   }
 
@@ -115,8 +125,10 @@ export class MemoryService {
     await this.#update(async (tx, stored) => {
       if (!hasRecordGap(stored)) return stored;
       await this.audit.record(tx, operator, 'node.start-afresh', '');
-      return this.#resume(tx, { ...stored, declarations: declarationsOf(membership) }, [now]);
+      const standstills = endedStandstills(stored, [], membership.size, now);
+      return this.#resume(tx, { ...stored, declarations: declarationsOf(membership), standstills }, [now]);
     });
+    await this.#settleClaims();
   }
 
   async #isInDoubt(): Promise<boolean> {
@@ -130,7 +142,31 @@ export class MemoryService {
   }
 
   #pause(knownUntil: number): Promise<void> {
-    return this.#update((_, stored) => Promise.resolve({ ...stored, knownUntil: stored.knownUntil ?? knownUntil }));
+    return this.#update((_, stored) =>
+      Promise.resolve({ ...this.#standingStill(stored), knownUntil: stored.knownUntil ?? knownUntil }),
+    );
+  }
+
+  async #stayInDoubt(gaps: number[]): Promise<number[]> {
+    const declared = declarationsOf(await this.federation.current());
+    // An operator may have restarted all waits while the peers were being asked.
+    await this.#update((_, stored) =>
+      Promise.resolve(leavesDoubt(stored, declared) ? this.#standingStill(stored) : stored),
+    );
+    return gaps;
+  }
+
+  #standingStill(stored: StoredMemory): StoredMemory {
+    const { standstills } = stored;
+    if (standstills.at(-1)?.to === null) return stored;
+    return { ...stored, standstills: [...standstills, { from: this.clock.now(), to: null }] };
+  }
+
+  /** Stores what a restart has done to the claims' approvals and dates, and tells their claimants. */
+  async #settleClaims(): Promise<void> {
+    if ((await this.memories.get()).restarts.length === 0) return;
+    for (const claimId of await this.claims.listAllUnended(this.db, this.clock.now()))
+      await this.db.write((tx) => this.settlement.settle(tx, claimId));
   }
 
   async #resume(tx: Tx, stored: StoredMemory, added: readonly number[]): Promise<StoredMemory> {

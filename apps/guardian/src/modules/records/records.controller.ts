@@ -1,5 +1,6 @@
 import { Body, Controller } from '@nestjs/common';
 import {
+  MAX_RESTARTS,
   type EvidenceCopy,
   type evidenceCopyBody,
   PEER_API,
@@ -41,8 +42,8 @@ export class RecordsController {
 
   @Route(PEER_API.memory)
   async memory(): Promise<PeerResult<'memory'>> {
-    const { knownUntil, restarts } = await this.memories.report();
-    return { knownUntil, restarts: [...restarts] };
+    const { knownUntil, restarts, standstills = [] } = await this.memories.report();
+    return { knownUntil, restarts: [...restarts], standstills: standstills.slice(-MAX_RESTARTS) };
   }
 
   @Route(PEER_API.relatedItems)

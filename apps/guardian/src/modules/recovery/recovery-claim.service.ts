@@ -51,7 +51,8 @@ export class RecoveryClaimService implements ClaimKindDefinition {
       .filter(({ type }) => type === 'will-match')
       .map((row) => {
         const { by, body } = acceptedOf(row, 'will-match');
-        return { by, backupId: body.backupId, ownerKey: body.ownerKey, knownAt: row.received_at };
+        const { backupId, ownerKey, issuedAt } = body;
+        return { by, backupId, ownerKey, issuedAt, knownAt: row.received_at };
       });
     return { matches, warnedAt: await this.notices.listTold(reader, claim.claim_id) };
   }

@@ -47,6 +47,7 @@ export class WillService {
         throw claimProblem('BACKUP_NOT_CLAIMED', 'the claim lacks a quorum, or covers no such will');
       if (will.takenBy !== null || will.matchedBy.includes(index)) return;
       const ownerKey = signingKeyField.parse(will.row.owner_key);
+      await this.decisions.renewApproval(tx, snapshot, operator);
       const statement = await this.federation.sign('will-match', { claimId, backupId, ownerKey });
       await this.decisions.record(tx, statement, operator, 'case.match', `${claimId} ${backupId}`);
     });

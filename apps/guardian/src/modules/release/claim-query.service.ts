@@ -12,6 +12,7 @@ import {
   unopenedBackups,
   type KemOffer,
   verifyKemOffer,
+  findForgottenAt,
   hasRecordGap,
   memoryOf,
 } from '@wardkeep/protocol/internal';
@@ -26,7 +27,7 @@ import { hasJoined, heirsProgressOf } from '../inheritance/claim-progress.js';
 import { FederationService } from '../membership/federation.service.js';
 import { QuorumReadService } from '../replication/quorum-read.service.js';
 import { ClaimedItemsService } from './claimed-items.service.js';
-import { isInterrupted, shownDispute, shownItems } from './shown-items.js';
+import { isInterrupted, shownDispute, shownItems, shownVoidingCause } from './shown-items.js';
 import { UnavailableBackupsService } from './unavailable-backups.service.js';
 
 /** Prefetch limit. With more backups under one identity, the next request cannot be predicted. */
@@ -91,6 +92,7 @@ export class ClaimQueryService {
     const expired = expiredBackups(state, visible, this.clock.now());
     if (hasExpired && claim.kind === 'recovery') expired.push(...unopenedBackups(snapshot.backups, snapshot.wills));
     const unavailable = [...unusable.map(({ backupId }) => ({ backupId, reason: 'damaged' })), ...expired, ...lost];
+    const [voidedBy, forgottenAt] = [shownVoidingCause(snapshot, this.clock.now()), findForgottenAt(membership)];
     return {
       status: hasExpired ? 'expired' : reached,
       openedAt: claim.opened_at,
@@ -103,6 +105,8 @@ export class ClaimQueryService {
       evidence: (await this.evidence.list(this.db, claim.claim_id)).map(({ digest, isHere }) => ({ digest, isHere })),
       delayEndsAt: shownDelayEnd(state, hasPause, this.clock.now()),
       ...(hasPause && { hasPause }),
+      ...(voidedBy !== undefined && { voidedBy }),
+      ...(forgottenAt !== null && { forgottenAt }),
       ...(state.approvedAt !== null && hasRecordGap(memoryOf(membership)) && { hasRecordGap: true }),
       ...shownDispute(snapshot, this.clock.now()),
       backups: described.flat(),

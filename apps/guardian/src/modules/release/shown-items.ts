@@ -1,15 +1,16 @@
 import {
   claimRules,
   disputeOf,
-  findVoidingTheft,
   isFinalClaimStatus,
-  startOf,
   visibleWills,
+  type VoidingCause,
+  voidingsOf,
 } from '@wardkeep/protocol/internal';
 import {
   type BackupSnapshot,
   type ClaimSnapshot,
   type ItemSnapshot,
+  findVoidingCause,
   itemsOf,
   visibleBackups,
   type WillSnapshot,
@@ -25,19 +26,27 @@ export const isInterrupted = ({ claim, state }: ClaimSnapshot): boolean =>
   claim.kind === 'recovery' && claim.status === 'released' && state.approvedAt === null;
 
 /**
- * The items in a claim query's response. A reshare for theft voids the approvals of a recovery that is halfway done. Its claimant
+ * The items in a claim query's response. A recovery that is halfway done can lose its approvals. Its claimant
  * still sees the items that she could see before, because she would otherwise take the recovery for complete (promise 7).
  */
 export function shownItems(snapshot: ClaimSnapshot, now: number): ShownItems {
   const { state, facts, membership, backups, wills } = snapshot;
-  const theft = isInterrupted(snapshot) ? findVoidingTheft(facts.votes, membership) : null;
-  const voidedAt = theft && startOf(theft);
-  if (voidedAt === null) return { backups: visibleBackups(snapshot, now), wills: visibleWills(state, wills, now) };
+  const voidedAt = isInterrupted(snapshot) ? voidingsOf(facts.votes, membership).at(-1)?.at : undefined;
+  if (voidedAt === undefined) return { backups: visibleBackups(snapshot, now), wills: visibleWills(state, wills, now) };
   const wasShown = ({ enrolledAt }: ItemSnapshot): boolean => enrolledAt < voidedAt;
   return {
     backups: backups.filter((backup) => backup.isClaimable && wasShown(backup)),
     wills: wills.filter((will) => will.takenBy !== null || (will.renamedAt === null && wasShown(will))),
   };
+}
+
+/** Why guardians have to sign again, judged by the items that a claimant may know of. */
+export function shownVoidingCause(snapshot: ClaimSnapshot, now: number): VoidingCause | undefined {
+  const { backups, wills } = shownItems(snapshot, now);
+  const forHeirs = claimRules(snapshot.claim.kind).isForHeirs
+    ? snapshot.backups.filter(({ isClaimable }) => isClaimable)
+    : [];
+  return findVoidingCause(snapshot, [...backups, ...forHeirs, ...wills.filter(({ link }) => link !== null)]);
 }
 
 /** The dispute that a claimant may learn of: that of an item which she is shown, or which makes her whole claim `vetoed`. */

@@ -15,7 +15,14 @@ export type HeirsReport = Pick<
   Partial<
     Pick<
       ClaimStatusReport,
-      'backups' | 'evidence' | 'unavailable' | 'unconfirmedNames' | 'hasPause' | 'dispute' | 'awaitedGuardians'
+      | 'backups'
+      | 'evidence'
+      | 'unavailable'
+      | 'unconfirmedNames'
+      | 'hasPause'
+      | 'voidedBy'
+      | 'dispute'
+      | 'awaitedGuardians'
     >
   >;
 

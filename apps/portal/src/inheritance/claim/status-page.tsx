@@ -6,6 +6,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { AwaitedNotice } from '../../recovery/awaited-notice.js';
 import { PauseNotice } from '../../recovery/pause-notice.js';
+import { VoidedNotice } from '../../recovery/voided-notice.js';
 import { UnavailableNotice } from '../../recovery/unavailable-notice.js';
 import { useDisputeStep } from '../../recovery/use-dispute-step.js';
 import { StorageWarning } from '../../shell/storage-warning.js';
@@ -60,6 +61,7 @@ export function StatusPage(props: {
       <UnavailableNotice backups={report?.unavailable} />
       {top}
       <PauseNotice report={report} />
+      <VoidedNotice report={report} />
       {awaited === undefined ? null : <AwaitedNotice awaited={awaited} />}
       {isLive ? <UnconfirmedNames report={report} names={names} /> : null}
       <ItemList title={t(canOpen ? 'heirs.otherItems' : 'heirs.items')} items={listed} />

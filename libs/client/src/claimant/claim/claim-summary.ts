@@ -9,6 +9,7 @@ import {
   type Tally,
   type Vote,
   type VoteReason,
+  VOIDING_CAUSES,
   type AwaitedGuardians,
 } from '@wardkeep/protocol/internal';
 import {
@@ -50,6 +51,11 @@ export interface ClaimSummary {
   readonly expiresAt: number;
   /** Present while t guardians report that someone has paused the claim. Its dates include the extra week. */
   readonly hasPause?: true;
+  /**
+   * Present while t guardians report that earlier approvals no longer count, and the claimant has to ask for them again. `theft`: a
+   * guardian's machine was stolen. `restart`: guardians were restored from copies. `lower-quorum`: their number or threshold changed.
+   */
+  readonly voidedBy?: 'theft' | 'restart' | 'lower-quorum';
   /**
    * Present while no release date is known, because restored guardians have yet to restart all waits. Show whom the claimant is
    * waiting for, and none of the report's release dates: they are lower bounds that move on with the clock.
@@ -93,6 +99,11 @@ export function summarizeClaim(participant: ClaimParticipant, queried: QueriedCl
   const unavailable = unavailableIn(queried, participant.federation.config.size);
   const unconfirmedNames = unconfirmedNamesIn(responses, participant.federation.config);
   const pausing = reports.filter(({ value }) => value.hasPause === true).map(({ index }) => index);
+  const voidedBy = VOIDING_CAUSES.find((cause) =>
+    participant.federation.config.size.hasRecoverQuorum(
+      reports.filter(({ value }) => value.voidedBy === cause).map(({ index }) => index),
+    ),
+  );
   return {
     claimId: participant.claimId,
     status: largest?.value.status ?? 'open',
@@ -105,6 +116,7 @@ export function summarizeClaim(participant: ClaimParticipant, queried: QueriedCl
     ...(unavailable.length === 0 ? {} : { unavailable }),
     ...(unconfirmedNames.length === 0 ? {} : { unconfirmedNames }),
     ...(participant.federation.config.size.hasRecoverQuorum(pausing) && { hasPause: true }),
+    ...(voidedBy !== undefined && { voidedBy }),
     ...awaitedIn(responses, participant.federation),
     ...disputeIn(responses.values(), participant.federation.config.size),
     joins: queried.joins,
@@ -128,12 +140,13 @@ function decisionsIn(votes: readonly Vote[]): GuardianDecision[] {
 /** Counts votes as nodes do: per config, and a decision reached in an earlier config is final. */
 function tallyVotes(
   { federation: { membership }, claimId }: ClaimParticipant,
-  { votes, vouches }: QueriedClaim,
+  { votes, vouches, responses }: QueriedClaim,
 ): Tally & { readonly size: FederationSize } {
   const ballots = ballotsOf(
     votes.map((vote) => ({ vote })),
     vouches.map((vouch) => ({ vouch })),
     membership,
+    membership.size.highestWithRecoverQuorum([...responses.values()].flatMap(({ forgottenAt }) => forgottenAt ?? [])),
   ).map((ballot) => ({ ...tallyBallot(ballot, claimId), size: ballot.config.size }));
   const decided = ballots.find(
     ({ approvals, rejecters, size }) =>

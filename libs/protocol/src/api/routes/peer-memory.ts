@@ -12,6 +12,13 @@ export const PEER_MEMORY_API = {
     summary: 'Ask if the records have a gap',
     access: PEER,
     body: z.object({}),
-    response: z.object({ knownUntil: timestampField.nullable(), restarts: z.array(timestampField).max(MAX_RESTARTS) }),
+    response: z.object({
+      knownUntil: timestampField.nullable(),
+      restarts: z.array(timestampField).max(MAX_RESTARTS),
+      standstills: z
+        .array(z.object({ from: timestampField, to: timestampField.nullable() }))
+        .max(MAX_RESTARTS)
+        .default([]),
+    }),
   },
 } as const satisfies RouteTable;

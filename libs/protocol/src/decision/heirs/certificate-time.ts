@@ -72,9 +72,9 @@ function formedAt(facts: CertificateHistory, timeOf: (knownAt: number, issuedAt:
   const holdsAt = (time: number): boolean => {
     const matches = effectiveMatches(facts.matches.filter((match) => ofMatch(match) <= time));
     const laterChecks = checks.filter(({ knownAt }) => knownAt <= time);
-    return facts.ballots.some(({ config, votes: all }) => {
-      const votes = all.filter((each) => each.vote.decision === 'reject' || ofVote(each) <= time);
-      return heirsCertificate({ ...facts, ballot: { config, votes }, matches, laterChecks }).allowed;
+    return facts.ballots.some((ballot) => {
+      const votes = ballot.votes.filter((each) => each.vote.decision === 'reject' || ofVote(each) <= time);
+      return heirsCertificate({ ...facts, ballot: { ...ballot, votes }, matches, laterChecks }).allowed;
     });
   };
   const changes = new Set([

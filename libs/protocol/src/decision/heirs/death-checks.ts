@@ -1,6 +1,7 @@
 /** Which approvers have verified a death from more than a copy (docs/protocol/inheritance.md). */
 import type { GuardianStatement } from '../../membership/guardian-statement.js';
-import { firstTrustedEpoch, type Approval } from '../votes/vote.js';
+import { countsIn } from '../votes/cutoff.js';
+import type { Approval } from '../votes/vote.js';
 import type { NameFacts } from './names.js';
 
 /** A guardian's check of a death after its vote, and when this node accepted it, in milliseconds since 1970. */
@@ -9,13 +10,14 @@ export interface LaterCheck {
   readonly knownAt: number;
 }
 
-/** Leaves out the checks of other claims, and those that a reshare for theft has voided. */
+/** Leaves out the checks of other claims, and void ones. One check is enough whatever q is, so the first ballot's cutoff applies. */
 export function effectiveLaterChecks(
   checks: readonly LaterCheck[],
   { claimId, ballots }: Pick<NameFacts, 'claimId' | 'ballots'>,
 ): readonly LaterCheck[] {
-  const trustedSince = firstTrustedEpoch(ballots);
-  return checks.filter(({ confirmation: { body, by } }) => body.claimId === claimId && by.epoch >= trustedSince);
+  return checks.filter(
+    ({ confirmation }) => confirmation.body.claimId === claimId && countsIn(ballots[0] ?? {}, confirmation),
+  );
 }
 
 /** @param laterChecks - from {@link effectiveLaterChecks} */

@@ -8,6 +8,7 @@ import type { GuardianStatement } from '../../membership/guardian-statement.js';
 import { rejection, type Verdict } from '../../verdict.js';
 import type { HeirsTerms } from '../conditions/heirs-terms.js';
 import { findQuorumCertificate, type QuorumCertificate } from '../votes/certificate.js';
+import { countsIn } from '../votes/cutoff.js';
 import { tallyBallot, type Approval, type Ballot, type Vote } from '../votes/vote.js';
 import { isMoreThanCopy, type LaterCheck } from './death-checks.js';
 import { confirmedNames } from './names.js';
@@ -130,7 +131,7 @@ function matchedApprovalOf(
   const match = facts.matches.get(approval.guardian);
   const backup = match?.body.backups.find(({ backupId }) => backupId === facts.backupId);
   const isCounted = approval.statement.body.death !== undefined && !barred.has(approval.guardian);
-  return match === undefined || backup === undefined || !isCounted
+  return match === undefined || backup === undefined || !isCounted || !countsIn(facts.ballot, match)
     ? []
     : [{ approval, match, persons: backup.persons }];
 }

@@ -1,5 +1,6 @@
 /** The state of one backup under one inheritance claim (docs/protocol/inheritance.md). */
 import { LIMITS } from '../../limits.js';
+import { afterStandstills, type Memory, WHOLE_MEMORY } from '../../membership/memory.js';
 import { addSeconds, earliest, latest } from '../../times.js';
 import { rejection, type RuleRejection } from '../../verdict.js';
 import { backupStatusOf, type BackupState } from '../status/backup-state.js';
@@ -15,8 +16,8 @@ import { waitingAfterPause, waitingOf, type WaitingFacts } from './waiting.js';
 export interface HeirsFacts extends Omit<WaitingFacts, 'since' | 'hasStandIn'>, CertificateHistory {
   /** The deadline for the claim's certificates. */
   readonly decidedBy: number;
-  /** When the guardians restarted all waits. */
-  readonly restarts?: readonly number[];
+  /** When the guardians stood still after a restore, and restarted all waits. */
+  readonly memory?: Memory;
   /** When q guardians had confirmed the name that this version is under. */
   readonly namedAt?: number | undefined;
   readonly pause?: ClaimPause | undefined;
@@ -85,10 +86,11 @@ function findContinuedClaim(facts: HeirsFacts, heir: string | null, certifiedAt:
 }
 
 /** A new version restarts the wait (promise 4), and guardians can restart all waits (promise 11). */
-function waitingAfterRestart({ waitsFrom, restarts = [], ...facts }: HeirsFacts & WaitingFacts): {
+function waitingAfterRestart({ waitsFrom, ...facts }: HeirsFacts & WaitingFacts): {
   readonly waiting: Waiting;
   readonly restartedAt: number | null;
 } {
+  const { restarts } = facts.memory ?? WHOLE_MEMORY;
   const start = findWaitStart(waitsFrom ?? null, restarts, (each) => waitingForHeirs({ ...facts, ...each }).expiresAt);
   return { waiting: waitingForHeirs({ ...facts, ...start }), restartedAt: start.waitsFrom ?? null };
 }
@@ -99,7 +101,9 @@ function waitingAfterRestart({ waitsFrom, restarts = [], ...facts }: HeirsFacts 
  */
 function waitingForHeirs(facts: HeirsFacts & WaitingFacts): Waiting {
   const waiting = waitingOf(withoutLateBounce(facts));
-  const expiresAt = latest(waiting.expiresAt, addSeconds(facts.overriddenAt, LIMITS.readySeconds), facts.extendedUntil);
+  const readyAt = addSeconds(waiting.expiresAt, -LIMITS.readySeconds);
+  const ownExpiry = afterStandstills(readyAt, waiting.expiresAt, facts.memory ?? WHOLE_MEMORY, facts.now);
+  const expiresAt = latest(ownExpiry, addSeconds(facts.overriddenAt, LIMITS.readySeconds), facts.extendedUntil);
   return waitingAfterPause({ ...waiting, expiresAt }, facts.pause ?? facts.earlier?.pause);
 }
 

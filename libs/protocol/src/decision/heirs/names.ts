@@ -1,10 +1,10 @@
 /** Which names of the deceased are searched for backups (docs/protocol/inheritance.md). Times are milliseconds since 1970. */
 import { ProtocolError } from '../../errors.js';
-import type { GuardianIndex } from '../../membership/federation-size.js';
 import type { GuardianStatement } from '../../membership/guardian-statement.js';
 import type { Body } from '../../statements/registry.js';
 import { earliest, latest } from '../../times.js';
-import { firstTrustedEpoch, tallyBallot, type Ballot, type Vote } from '../votes/vote.js';
+import { countsIn, hasLatestCutoff } from '../votes/cutoff.js';
+import { tallyBallot, type Ballot, type Vote } from '../votes/vote.js';
 
 /** A guardian's confirmation of a name, and the time at which this node accepted it. */
 export interface KnownConfirmation {
@@ -21,8 +21,10 @@ export interface NameFacts {
 
 export interface NameState {
   readonly digest: string;
-  /** The approvers, of any config, who have read the name in a document. */
+  /** The approvers, of any config, who have read the name in a document and need not say so again. */
   readonly confirmedBy: readonly number[];
+  /** Set if some approvers have read it, but a quorum was lowered before enough had. */
+  readonly hasLapsed?: true;
   /** When q approvers of one config had; null if too few have. */
   readonly searchedSince: number | null;
 }
@@ -45,30 +47,32 @@ export function requireClaimedName({ nameDigest }: Body<'name-confirmation'>, cl
 
 /** Counts the guardians whose standing approval lists a name, or who approve and have confirmed it since. */
 export function nameStateOf(digest: string, { claimId, ballots, confirmations }: NameFacts): NameState {
-  const trustedSince = firstTrustedEpoch(ballots);
   const relevant = confirmations.filter(
-    ({ confirmation: { body, by } }) =>
-      body.claimId === claimId && body.nameDigest === digest && by.epoch >= trustedSince,
+    ({ confirmation: { body } }) => body.claimId === claimId && body.nameDigest === digest,
   );
-  const confirmedBy = new Set<GuardianIndex>();
-  const quorums = ballots.flatMap((ballot) => {
-    const times = [...tallyBallot(ballot, claimId).approvals.values()].flatMap((approval) => {
+  const tallies = ballots.map((ballot) => {
+    const counted = relevant.filter(({ confirmation }) => countsIn(ballot, confirmation));
+    const readers = [...tallyBallot(ballot, claimId).approvals.values()].flatMap((approval) => {
       const { death, issuedAt } = approval.statement.body;
-      const later = relevant.filter(({ confirmation }) => confirmation.by.index === approval.guardian);
+      const later = counted.filter(({ confirmation }) => confirmation.by.index === approval.guardian);
       const isInVote = death?.names.includes(digest) === true;
       const confirmedAt = earliest(...later.map(({ knownAt }) => knownAt));
       if (!isInVote && confirmedAt === null) return [];
-      confirmedBy.add(approval.guardian);
       // A node that was offline receives the votes late, which must not lengthen the wait.
       const approvedAt = Math.min(issuedAt, ballot.votes.find(({ vote }) => vote === approval)?.knownAt ?? issuedAt);
-      return isInVote ? approvedAt : latest(approvedAt, confirmedAt);
+      return { guardian: approval.guardian, at: isInVote ? approvedAt : latest(approvedAt, confirmedAt) };
     });
-    return ballot.config.size.quorumReachedAt(times) ?? [];
+    return { ballot, readers, reachedAt: ballot.config.size.quorumReachedAt(readers.map(({ at }) => at)) };
   });
+  const searchedSince = earliest(...tallies.map(({ reachedAt }) => reachedAt));
+  const inForce = tallies.filter(({ ballot }) => searchedSince !== null || hasLatestCutoff(ballot, ballots));
+  const confirmedBy = new Set(inForce.flatMap(({ readers }) => readers.map(({ guardian }) => guardian)));
+  const hasLapsed = tallies.some((each) => each.readers.length > 0 && !inForce.includes(each));
   return {
     digest,
     confirmedBy: [...confirmedBy].sort((a, b) => a - b),
-    searchedSince: earliest(...quorums),
+    searchedSince,
+    ...(hasLapsed && { hasLapsed }),
   };
 }
 

@@ -1,12 +1,15 @@
 /** How changes of terms and of guardians bear on a claim. Times are milliseconds since 1970. */
 import { LIMITS } from '../../limits.js';
 import type { ChainedConfig, FormerPolicies, Membership } from '../../membership/membership.js';
+import { findForgottenAt } from '../../membership/forgotten.js';
+import { afterStandstills, memoryOf } from '../../membership/memory.js';
 import { findTerms, type TermsVote } from '../../membership/terms.js';
 import { parseEnvelope } from '../../statements/envelope.js';
 import { decisionDeadline, isFinalClaimStatus } from '../status/claim-state.js';
 import { claimRules } from '../votes/claim-rules.js';
+import { countsIn, findLastLowering, findLastTheft, type Cutoff, type VoidingCause } from '../votes/cutoff.js';
 import type { ClaimRecord } from './records.js';
-import { latest } from '../../times.js';
+import { addSeconds, latest } from '../../times.js';
 
 const starts = new WeakMap<ChainedConfig, number | null>();
 
@@ -66,29 +69,45 @@ export function defaultsSince(membership: Membership, openedAt: number): Pick<Me
   return { current, policies: { ...policies, recoveryDelaySeconds, inheritanceWaitingSeconds } };
 }
 
-/** The last reshare for theft, if it voided an approval among these votes. */
-export function findVoidingTheft(
-  votes: ClaimRecord['votes'],
-  { chain }: Membership,
-): Membership['chain'][number] | null {
-  const theft = chain.findLast(({ config }) => config.statement.body.afterTheft);
-  if (theft === undefined) return null;
-  return votes.some(({ vote }) => vote.decision === 'approve' && vote.by.epoch < theft.config.epoch) ? theft : null;
+/** An event after which guardians have to sign again. */
+export interface Voiding {
+  readonly cause: VoidingCause;
+  readonly since: Cutoff;
+  /** When it took effect on this node. */
+  readonly at: number;
 }
 
-/** When a reshare for theft voided a live claim's approvals; null if none did. */
+/** The last event of each cause, if it has cut off an approval among these votes. Oldest first. */
+export function voidingsOf(votes: ClaimRecord['votes'], membership: Membership): Voiding[] {
+  const ofReshare = (cause: VoidingCause, chained: ChainedConfig | undefined): Voiding[] => {
+    const at = chained === undefined ? null : startOf(chained);
+    return chained === undefined || at === null ? [] : [{ cause, since: { epoch: chained.config.epoch, at: 0 }, at }];
+  };
+  const ofRestart = (forgottenAt: number): Voiding => {
+    const at = memoryOf(membership).restarts.find((each) => each >= forgottenAt) ?? forgottenAt;
+    return { cause: 'restart', since: { epoch: 1, at: forgottenAt }, at };
+  };
+  const forgottenAt = findForgottenAt(membership);
+  const events = [
+    ...ofReshare('lower-quorum', findLastLowering(membership.chain)),
+    ...ofReshare('theft', findLastTheft(membership.chain)),
+    ...(forgottenAt === null ? [] : [ofRestart(forgottenAt)]),
+  ];
+  return events
+    .filter((event) => votes.some(({ vote }) => vote.decision === 'approve' && !countsIn(event, vote.statement)))
+    .sort((a, b) => a.at - b.at);
+}
+
+/** When a live claim's approvals were last cut off; null if they never were. */
 export function approvalsVoidedAt({ votes, stored }: ClaimRecord, membership: Membership): number | null {
-  const theft = findVoidingTheft(votes, membership);
-  const voidedAt = theft && startOf(theft);
-  if (voidedAt === null) return null;
-  const hadEnded = isFinalClaimStatus(stored.status) && stored.expiresAt < voidedAt;
-  return hadEnded ? null : voidedAt;
+  const endedAt = isFinalClaimStatus(stored.status) ? stored.expiresAt : Infinity;
+  return voidingsOf(votes, membership).findLast(({ at }) => at <= endedAt)?.at ?? null;
 }
 
-/** The deadline for a claim's certificates. Its time starts again when its approvals are voided (promise 7). */
-export function deadlineOf(claim: ClaimRecord, membership: Membership): number {
-  const deadline = latest(decisionDeadline(claim), claim.lastsUntil);
-  const voidedAt = approvalsVoidedAt(claim, membership);
-  if (voidedAt === null) return deadline;
-  return Math.max(deadline, voidedAt + claimRules(claim.kind).undecidedSeconds * 1000);
+/** The deadline for a claim's certificates. Its time starts again when guardians have to sign again (promise 7). */
+export function deadlineOf(claim: ClaimRecord, membership: Membership, now: number): number {
+  const { undecidedSeconds } = claimRules(claim.kind);
+  const end = latest(decisionDeadline(claim), addSeconds(approvalsVoidedAt(claim, membership), undecidedSeconds));
+  const start = latest(claim.openedAt, addSeconds(end, -undecidedSeconds));
+  return latest(afterStandstills(start, end, memoryOf(membership), now), claim.lastsUntil);
 }

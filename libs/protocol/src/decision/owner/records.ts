@@ -130,6 +130,7 @@ export interface WillMatch {
   readonly backupId: string;
   readonly ownerKey: string;
   readonly by: { readonly index: number; readonly epoch: number };
+  readonly issuedAt: number;
   readonly knownAt: number;
 }
 

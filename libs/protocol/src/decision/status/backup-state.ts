@@ -43,7 +43,7 @@ export interface BackupState {
   readonly waitingSince?: number;
   /** When its wait ended, if a paused node holds it back. The owner is shown this date, since the pause can end at any time. */
   readonly heldSince?: number;
-  /** The earliest expiry for this item, if the claim has an override on it. */
+  /** The earliest expiry for this item, if the claim has an override on it or the node has stood still. */
   readonly extendedUntil?: number;
   /** Present if the claim's pause has moved `releasableAt`. */
   readonly pause?: AppliedPause;
@@ -91,6 +91,10 @@ export function backupState(facts: BackupFacts): BackupState {
     ...(pause && waitEnd !== null && { pause: { ...pause, waitEnd } }),
   };
 }
+
+/** Whether only further signatures of guardians can start an item's wait. */
+export const lacksCertificate = ({ status, certificate }: BackupState): boolean =>
+  status === 'waiting' && certificate === null;
 
 /** A release is a fact that a later veto cannot hide (promise 10). Otherwise a veto outranks the wait (promise 3). */
 export function backupStatusOf(

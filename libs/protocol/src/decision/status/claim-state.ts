@@ -1,5 +1,6 @@
 /** A claim's overall status and its transitions (docs/protocol/claims.md). */
 import { ProtocolError } from '../../errors.js';
+import { afterStandstills, type Memory, WHOLE_MEMORY } from '../../membership/memory.js';
 import { addSeconds, earliest, latest } from '../../times.js';
 import { claimRules, type ClaimKind } from '../votes/claim-rules.js';
 import { tallyBallot, type Ballot, type KnownVote } from '../votes/vote.js';
@@ -52,8 +53,8 @@ interface ClaimFacts {
   readonly backups: readonly BackupState[];
   /** The federation's default delay, which applies even if this node has no backup for the claim. */
   readonly defaultDelaySeconds: number;
-  /** When the guardians restarted all waits, oldest first. */
-  readonly restarts?: readonly number[];
+  /** When the guardians stood still after a restore, and restarted all waits. */
+  readonly memory?: Memory;
   readonly now: number;
 }
 
@@ -81,7 +82,7 @@ export function claimState(facts: ClaimFacts): ClaimState {
   const delayEndsAt =
     claimRules(facts.kind).isForHeirs || approvedAt === null
       ? null
-      : defaultDelayEnd(approvedAt, facts.defaultDelaySeconds, facts.restarts ?? []);
+      : defaultDelayEnd(approvedAt, facts.defaultDelaySeconds, facts.memory?.restarts ?? []);
   const expiresAt = approvedAt === null ? deadline : approvedClaimExpiry(facts, deadline, delayEndsAt);
   const isRejected = isClosedByRejections(facts.ballots, facts.claimId);
   return {
@@ -110,13 +111,13 @@ function findApprovedAt({ claimId, ballots, backups }: ClaimFacts, deadline: num
  * has no delay of its own. It lasts at least until its deadline, because another backup may still be certified.
  */
 function approvedClaimExpiry(
-  { kind, backups, lastsUntil }: ClaimFacts,
+  { kind, backups, lastsUntil, memory = WHOLE_MEMORY, now }: ClaimFacts,
   deadline: number,
   delayEndsAt: number | null,
 ): number {
   const { readySeconds } = claimRules(kind);
   return latest(
-    addSeconds(delayEndsAt, readySeconds) ?? deadline,
+    delayEndsAt === null ? deadline : afterStandstills(delayEndsAt, addSeconds(delayEndsAt, readySeconds), memory, now),
     lastsUntil,
     ...backups.flatMap(({ releasableAt, heirs }) => [addSeconds(releasableAt, readySeconds), heirs?.expiresAt]),
     ...backups.map(({ extendedUntil }) => extendedUntil),

@@ -2,11 +2,13 @@
 import { ProtocolError } from '../../errors.js';
 import type { SealedConfig } from '../../membership/config.js';
 import type { GuardianIndex } from '../../membership/federation-size.js';
+import { findForgottenAt } from '../../membership/forgotten.js';
 import { verifyGuardianStatement, type GuardianStatement } from '../../membership/guardian-statement.js';
 import type { ChainedConfig, Membership, SignedBy } from '../../membership/membership.js';
 import type { Body } from '../../statements/registry.js';
 import { latest } from '../../times.js';
 import { claimRules } from './claim-rules.js';
+import { countsIn, cutoffOf, type Cutoff } from './cutoff.js';
 
 declare const verifiedVote: unique symbol;
 interface Voted<D extends 'approve' | 'reject'> {
@@ -99,6 +101,8 @@ export function verifyVouch(
 export interface Ballot<V> {
   readonly config: SealedConfig;
   readonly votes: readonly V[];
+  /** No match or confirmation from before this counts with these votes. */
+  readonly since?: Cutoff | undefined;
 }
 
 /** A vouch and, on a node, the time at which it was received, in milliseconds since 1970. */
@@ -112,18 +116,19 @@ export interface KnownVouch {
  *
  * A vote counts in its own config, and in each later config in which its signer has vouched for it. In the current
  * config, the vouch must be signed with the guardian's current key. A quorum reached in an earlier config stays valid
- * unless one of its guardians later rejects the claim. After a reshare for theft, approvals from earlier epochs no
- * longer count, even with a vouch, because the thief may have signed them.
+ * unless one of its guardians later rejects the claim. No vouch carries an approval past a ballot's {@link Cutoff}.
  *
  * @param votes - verified, on one claim. A vouched vote is dated no earlier than its vouch, so that a delay cannot
  *   start before its quorum exists
  * @param vouches - verified, on the same claim, in order of arrival
+ * @param forgottenAt - null to keep the approvals that a restart of all waits has voided
  * @returns one ballot per config, oldest first; the last is the current config's
  */
 export function ballotsOf<V extends { readonly vote: Vote; readonly knownAt?: number }>(
   votes: readonly V[],
   vouches: readonly KnownVouch[],
   membership: Membership,
+  forgottenAt = findForgottenAt(membership),
 ): readonly [Ballot<V>, ...Ballot<V>[]] {
   const vouchedAt = new Map<string, number | undefined>();
   for (const { vouch, knownAt } of vouches) {
@@ -142,22 +147,15 @@ export function ballotsOf<V extends { readonly vote: Vote; readonly knownAt?: nu
     if (!vouchedAt.has(key)) return [];
     return [knownAt === undefined ? each : { ...each, knownAt: latest(knownAt, vouchedAt.get(key)) }];
   };
-  const trustedSince = firstTrustedEpoch(membership.chain);
-  const isDoubtful = ({ decision, by }: Vote): boolean => decision === 'approve' && by.epoch < trustedSince;
-  const effective = votes.filter(({ vote }) => !isWithdrawn(vote) && !isDoubtful(vote));
+  const effective = votes.filter(({ vote }) => !isWithdrawn(vote));
   const ballotIn = ({ config }: ChainedConfig): Ballot<V> => {
-    return { config, votes: effective.flatMap((each) => countedIn(config, each)) };
+    const since = cutoffOf(config, membership.chain, forgottenAt);
+    const recent = effective.filter(({ vote }) => vote.decision === 'reject' || countsIn({ since }, vote.statement));
+    return { config, since, votes: recent.flatMap((each) => countedIn(config, each)) };
   };
   const [founding, ...later] = membership.chain;
   return [ballotIn(founding), ...later.map(ballotIn)];
 }
-
-/**
- * Guardians' approvals count only from the last reshare for theft on, because the thief may have signed earlier ones
- * (promise 1).
- */
-export const firstTrustedEpoch = (epochs: readonly { readonly config: SealedConfig }[]): number =>
-  epochs.findLast(({ config }) => config.statement.body.afterTheft)?.config.epoch ?? 1;
 
 const vouchKey = (configId: string, guardian: number, voteId: string): string => `${configId}/${guardian}/${voteId}`;
 
@@ -190,8 +188,8 @@ export function tallyBallot({ votes }: Pick<Ballot<{ readonly vote: Vote }>, 'vo
   );
 }
 
-/** A guardian's rejection, else its first approval, else null. `votes`: verified, one claim, in arrival order. */
+/** A guardian's rejection, else its last approval, else null. `votes`: verified, one claim, in arrival order. */
 export function findEffectiveVote(votes: readonly Vote[], guardian: number): Vote | null {
   const own = votes.filter((vote) => vote.guardian === guardian);
-  return own.find((vote) => vote.decision === 'reject') ?? own[0] ?? null;
+  return own.find((vote) => vote.decision === 'reject') ?? own.at(-1) ?? null;
 }

@@ -16,6 +16,10 @@ import {
   type ClaimedWill,
   isWillAtStake,
   itemsAtStake,
+  countsIn,
+  lacksCertificate,
+  type VoidingCause,
+  voidingsOf,
 } from '@wardkeep/protocol/internal';
 import type { BackupRow } from '../../backups/storage/backup-rows.js';
 import type { StatementRow } from '../../statements/statement.repository.js';
@@ -73,6 +77,28 @@ export interface ClaimSnapshot extends ClaimContext, Omit<DerivedClaim, 'version
 export function findApproval({ tally, ballots, ballot, claim }: ClaimSnapshot, index: number): Approval | undefined {
   const current = tallyBallot(ballots.at(-1) ?? ballot, claim.claim_id);
   return [...current.approvals.values(), ...tally.approvals.values()].find(({ guardian }) => guardian === index);
+}
+
+/** Whether a guardian's approval is from before a quorum was lowered, and counts only towards the former one. */
+export function isApprovalOutdated(snapshot: ClaimSnapshot, index: number): boolean {
+  const approval = findApproval(snapshot, index);
+  return approval !== undefined && !countsIn(snapshot.ballots.at(-1) ?? snapshot.ballot, approval.statement);
+}
+
+/**
+ * Why guardians have to sign again; undefined if they need not, or enough have.
+ *
+ * @param items - those that the reader may know of
+ */
+export function findVoidingCause(snapshot: ClaimSnapshot, items: readonly ItemSnapshot[]): VoidingCause | undefined {
+  const { claim, facts, membership, state, ballots, ballot } = snapshot;
+  const current = ballots.at(-1) ?? ballot;
+  const isShort = state.approvedAt === null || items.some((item) => lacksCertificate(item.state));
+  const { approvals } = tallyBallot(current, claim.claim_id);
+  const isOver = state.status !== 'released' && isFinalClaimStatus(state.status);
+  if (!isShort || isOver || current.config.size.hasApprovalQuorum(approvals.keys())) return undefined;
+  const cause = voidingsOf(facts.votes, membership).at(-1)?.cause;
+  return state.approvedAt === null || cause === 'lower-quorum' ? cause : undefined;
 }
 
 /** @throws ProblemError CLAIM_CLOSED */

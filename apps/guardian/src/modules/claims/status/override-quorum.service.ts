@@ -19,13 +19,22 @@ import { OwnerKeyOverrideRepository } from '../../backups/policies/owner-key-ove
 import { StatementRepository } from '../../statements/statement.repository.js';
 import { ClaimRepository } from '../claim.repository.js';
 import { ClaimFactsService } from './claim-facts.service.js';
-import type { ClaimSnapshot } from './claim-snapshot.js';
+import type { ClaimSnapshot, KnownFacts } from './claim-snapshot.js';
 import { OverrideRecordService } from './override-record.service.js';
 import { ReleaseRepository } from './release.repository.js';
 
 /** The `override` statements that q guardians have not revoked. */
 const unrevoked = ({ overrides, revocations }: OverrideStatements, membership: Membership): KnownOverride[] =>
   overrides.flatMap((each) => (isDatedSignature(each) || isRevoked(each, revocations, membership) ? [] : [each]));
+
+/** A restart of all waits must not give a thief his rights back, so the approvals that it has voided still count here. */
+const findQuorum = (facts: KnownFacts, about: OverrideTarget, membership: Membership): OverriddenKey | null =>
+  findOverrideQuorum(
+    ballotsOf(facts.votes, facts.vouches, membership, null),
+    unrevoked(facts, membership),
+    about,
+    membership,
+  );
 
 /** Turns a quorum of overrides into the stored loss of an owner key's rights. */
 @Injectable()
@@ -82,14 +91,14 @@ export class OverrideQuorumService {
    *
    * @returns Whether anything changed.
    */
-  async settle(tx: Tx, { claim, facts, ballots, membership, state }: ClaimSnapshot): Promise<boolean> {
+  async settle(tx: Tx, { claim, facts, membership, state }: ClaimSnapshot): Promise<boolean> {
     const signatures = facts.overrides.filter((each) => !isDatedSignature(each));
     const { kind } = claim;
     const isCalledOff = facts.isWithdrawn && state.status !== 'released' && claim.status !== 'released';
     let isChanged = false;
     for (const { backupId, ownerKey } of overrideSubjects(signatures)) {
       const about = { claimId: claim.claim_id, kind, backupId, ownerKey };
-      const here = isCalledOff ? null : findOverrideQuorum(ballots, unrevoked(facts, membership), about, membership);
+      const here = isCalledOff ? null : findQuorum(facts, about, membership);
       const stored = await this.overrides.find(tx, backupId, ownerKey, kind);
       // With no stored override there is nothing to restore, so fewer than q never cause a search of other claims.
       if (here === null && stored === null) continue;
@@ -119,10 +128,9 @@ export class OverrideQuorumService {
     for (const claimId of await this.statements.listOverridden(tx, about.backupId)) {
       const other = claimId === about.claimId ? null : await this.claims.find(tx, claimId);
       if (other?.kind !== about.kind) continue;
-      const { votes, vouches, isWithdrawn, ...facts } = await this.facts.of(tx, claimId);
-      if (isWithdrawn && other.status !== 'released') continue;
-      const ballots = ballotsOf(votes, vouches, membership);
-      const found = findOverrideQuorum(ballots, unrevoked(facts, membership), { ...about, claimId }, membership);
+      const facts = await this.facts.of(tx, claimId);
+      if (facts.isWithdrawn && other.status !== 'released') continue;
+      const found = findQuorum(facts, { ...about, claimId }, membership);
       if (found !== null) return found;
     }
     return null;

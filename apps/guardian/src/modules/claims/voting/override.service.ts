@@ -85,6 +85,7 @@ export class OverrideService {
       const missing = withinReach(snapshot, unsigned, chosen.backupId, since);
       requireRoom(facts.overrides.filter(({ guardian }) => guardian === index).length + missing.length);
       const ownerKey = signingKeyField.parse(scope.ownerKey);
+      await this.decisions.renewApproval(tx, snapshot, operator);
       for (const backupId of missing.map((id) => backupIdField.parse(id))) {
         const statement = await this.federation.sign('dated-override', { claimId, backupId, ownerKey, since });
         await this.decisions.record(tx, statement, operator, 'case.override', `${claimId} ${backupId}`);

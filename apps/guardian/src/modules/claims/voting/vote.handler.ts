@@ -21,7 +21,7 @@ import { ClaimStatusService } from '../status/claim-status.service.js';
 
 /** Accepts guardians' votes. Conflicting votes are all stored, and the protocol's tally decides which count. */
 @Injectable()
-@HandlesStatement({ type: 'vote', ...URGENT_CLAIM_TRAITS, awaitedOn: 'claim', bounds: [{ per: 'claim', max: 4 }] })
+@HandlesStatement({ type: 'vote', ...URGENT_CLAIM_TRAITS, awaitedOn: 'claim', bounds: [{ per: 'claim', max: 8 }] })
 export class VoteHandler implements StatementHandler<'vote'> {
   constructor(
     private readonly federation: FederationService,

@@ -2,10 +2,11 @@ import { Injectable } from '@nestjs/common';
 import { signedDocuments, type VoteRequest } from '@wardkeep/operator';
 import { FIXED_REASONS, ballotsOf, type StatementId } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
-import { Database, type Tx } from '../../../platform/database/index.js';
+import { Database, type Reads, type Tx } from '../../../platform/database/index.js';
 import type { OperatorCaller } from '../../../platform/http/index.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { ReadinessGuardService } from '../../peers/readiness-guard.service.js';
+import { VersionFloorService } from '../../peers/version-floor.service.js';
 import { ClaimKindRegistry, type VoteFields } from '../claim-kind.registry.js';
 import { claimProblem } from '../claim-problems.js';
 import type { ClaimRow } from '../claim.repository.js';
@@ -27,6 +28,7 @@ export class VoteService {
     private readonly facts: ClaimFactsService,
     private readonly documents: DocumentCheckService,
     private readonly kinds: ClaimKindRegistry,
+    private readonly floor: VersionFloorService,
     private readonly decisions: DecisionService,
   ) {}
 
@@ -34,7 +36,7 @@ export class VoteService {
    * @param request - The decision and, for an approval, the identity typed from the claimant's documents.
    * @param onSigned - Runs in the transaction that stores a new vote.
    * @throws ProblemError CLAIM_CLOSED, DEATH_NOT_STATED, IDENTITY_MISMATCH, IDENTITY_TRUNCATED, IDENTITY_UNREADABLE,
-   *   VOTE_AFTER_REJECT, NOT_ACTING
+   *   VOTE_AFTER_REJECT, NOT_ACTING, GUARDIAN_OUTDATED
    */
   async vote(
     claimId: StatementId,
@@ -46,6 +48,7 @@ export class VoteService {
     const { decision } = request;
     const claim = requireDecidable(await this.claimStatus.getClaim(claimId), this.clock.now());
     const decided = await this.fieldsOf(claim, request);
+    if (decision === 'approve' && (await this.findReplaced(this.db, claimId)) !== undefined) await this.floor.ensure();
     return this.db.write(async (tx) => {
       requireDecidable(await this.claimStatus.getClaim(claimId, tx), this.clock.now());
       const membership = await this.federation.current();
@@ -56,16 +59,25 @@ export class VoteService {
       if (decision === 'approve' && own.some(({ vote }) => vote.decision === 'reject')) {
         throw claimProblem('VOTE_AFTER_REJECT', 'this guardian has rejected the claim, and a rejection is final');
       }
-      // A vote from an earlier epoch does not count in this one until it is vouched for, so it is cast again.
+      // A vote that is cut off, or from an earlier epoch and not yet vouched for, is cast again.
       const counted = ballotsOf(own, vouches, membership).at(-1)?.votes ?? [];
       const same = counted.find(({ vote }) => vote.decision === decision);
       if (same !== undefined) return same.vote.statement.id;
-      const fields = { claimId, configId: membership.current.id, ...decided };
+      const replaces = decision === 'approve' ? await this.findReplaced(tx, claimId) : undefined;
+      const fields = { claimId, configId: membership.current.id, ...decided, ...(replaces && { replaces }) };
       const statement = await this.federation.sign('vote', fields);
       await this.decisions.record(tx, statement, operator, `case.${decision}`);
       await onSigned?.(tx);
       return statement.id;
     });
+  }
+
+  /** The last approval that this node signed with its present key, which a further one has to name. */
+  private async findReplaced(reader: Reads, claimId: string): Promise<StatementId | undefined> {
+    const { signingKey } = this.federation.ownPosition(await this.federation.current());
+    const { votes } = await this.facts.of(reader, claimId);
+    const own = votes.map(({ vote }) => vote.statement).filter(({ body }) => body.signer.key === signingKey);
+    return own.findLast(({ body }) => body.decision === 'approve')?.id;
   }
 
   /** Builds the fields to sign. Absent fields are omitted, because `undefined` cannot be signed. */

@@ -1,5 +1,5 @@
 import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
-import { findEffectiveVote } from '@wardkeep/protocol/internal';
+import { cutoffOf, findEffectiveVote } from '@wardkeep/protocol/internal';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
 import type { RepeatingTask } from '../../../platform/tasks/repeating-task.js';
@@ -57,8 +57,9 @@ export class VouchWorker implements OnApplicationBootstrap {
     const self = this.federation.findSelf(membership.current);
     if (self === null) return 0;
     const { signingKey } = this.federation.ownPosition(membership);
-    // After a key theft, earlier approvals may be the thief's, so an operator must approve again.
-    const decision = membership.current.statement.body.afterTheft === true ? 'reject' : null;
+    // No earlier approval can count in a config that has a cutoff of its own, so an operator must approve again.
+    const { current, chain } = membership;
+    const decision = current.epoch > 1 && cutoffOf(current, chain, null).epoch === current.epoch ? 'reject' : null;
     const claimIds = await this.claims.listToVouchOn(tx, self.index, signingKey, { decision, limit: BATCH });
     for (const claimId of claimIds) {
       const { votes } = await this.facts.of(tx, claimId);

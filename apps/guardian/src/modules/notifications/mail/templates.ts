@@ -162,7 +162,7 @@ interface ClaimantContext extends Pick<MailContext, 'language' | 'federation'> {
  * link to the claim, whose key is stored under whichever guardian's web address the claimant used.
  */
 export function renderClaimantStep(about: ClaimantContext): { readonly subject: string; readonly text: string } {
-  const { event, date, count, total, isDisputed } = about.step;
+  const { event, date, count, total, isDisputed, cause } = about.step;
   const { awaited = null } = about;
   const { locale, claimant } = messagesIn(about.language);
   const values = {
@@ -180,6 +180,7 @@ export function renderClaimantStep(about: ClaimantContext): { readonly subject: 
   const name = isDisputed === true ? (date === null ? 'disputed' : 'overridden') : awaited === null ? usual : 'undated';
   const paragraphs = [
     translate('about'),
+    ...(cause === undefined ? [] : [translate(`voided.${cause}`)]),
     translate(name),
     translate('page'),
     translate('guardians'),

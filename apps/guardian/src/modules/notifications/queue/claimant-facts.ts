@@ -5,7 +5,7 @@ import {
   type ClaimedWill,
   type ClaimState,
   effectiveHolds,
-  findVoidingTheft,
+  voidingsOf,
   isFinalClaimStatus,
   LIMITS,
   recoveryDeadline,
@@ -20,7 +20,7 @@ import { isPauseShown } from '../../claims/pause/objections.js';
 import { type BackupSnapshot, type ClaimSnapshot, visibleBackups } from '../../claims/status/claim-snapshot.js';
 import { heirsProgressOf } from '../../inheritance/claim-progress.js';
 import { inheritanceFactsOf } from '../../inheritance/inheritance-facts.js';
-import { shownDispute } from '../../release/shown-items.js';
+import { shownDispute, shownVoidingCause } from '../../release/shown-items.js';
 
 /** The facts of a claim that its claimant may learn. Backups are chosen by the same rules as in a claim query. */
 export function claimantFactsOf(snapshot: ClaimSnapshot, now: number): ClaimantFacts {
@@ -53,7 +53,8 @@ export function claimantFactsOf(snapshot: ClaimSnapshot, now: number): ClaimantF
     })),
     afterRestore: findRestore(snapshot),
     isDateUnknown: hasRecordGap(memoryOf(snapshot.membership)),
-    voidedIn: findVoidingTheft(facts.votes, snapshot.membership)?.config.epoch,
+    voidings: voidingsOf(facts.votes, snapshot.membership),
+    voidedBy: shownVoidingCause(snapshot, now),
     needsNewClaim: backupsNeedingNewClaim(state, snapshot.backups).length > 0,
     hasOverride: facts.overrides.length > 0,
     ...shownDispute(snapshot, now),

@@ -43,8 +43,13 @@ export const claimantEn = {
     'Your claim has {count} of the {total} approvals that it needs. Contact the other guardians, so that they can check your identity and approve it by {date}.',
   approved:
     'Enough guardians have approved your claim. Next, they check whether the person left anything with them, and whether it is meant for you. If you hear nothing within a few days, look at your claim page: the guardians may need proof of another name of that person.',
+  'voided.theft': 'A guardian’s machine was stolen or broken into, so earlier approvals and dates no longer count.',
+  'voided.restart':
+    'The guardians’ machines were restored from copies, which may lack an objection, so earlier approvals and dates no longer count.',
+  'voided.lower-quorum':
+    'The number of guardians, or of approvals needed, has changed. Approvals that were too few before do not count towards the new number.',
   voided:
-    'A guardian’s machine was stolen or broken into, so earlier approvals and dates no longer count. Your claim stays open. Contact the guardians: {total} of them need to approve it again by {date}, and the waiting period starts after that.',
+    'Your claim stays open. Contact the guardians: at least {total} of them need to approve it again by {date}, and the waiting period starts after that.',
   'missing-documents':
     'Too few guardians have seen all the documents that this claim requires. Ask a guardian which ones are missing.',
   'missing-death-check':

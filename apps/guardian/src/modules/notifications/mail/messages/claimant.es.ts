@@ -45,8 +45,14 @@ export const claimantEs: ClaimantMessages = {
     'Su solicitud tiene {count} de las {total} aprobaciones necesarias. Contacte con los demás guardianes para que comprueben su identidad y la aprueben antes del {date}.',
   approved:
     'Su solicitud ya tiene las aprobaciones necesarias. Ahora los guardianes comprobarán si esa persona les confió algo y si está destinado a usted. Si no tiene noticias en unos días, consulte la página de su solicitud: quizá los guardianes necesiten una prueba de otro nombre de esa persona.',
+  'voided.theft':
+    'Alguien robó la máquina de un guardián o entró en ella, así que las aprobaciones y fechas anteriores ya no valen.',
+  'voided.restart':
+    'Las máquinas de los guardianes se restauraron a partir de copias, en las que puede faltar una objeción, así que las aprobaciones y fechas anteriores ya no valen.',
+  'voided.lower-quorum':
+    'Ha cambiado el número de guardianes o de aprobaciones necesarias. Las aprobaciones que antes no bastaban no cuentan para el nuevo número.',
   voided:
-    'Alguien robó la máquina de un guardián o entró en ella, así que las aprobaciones y fechas anteriores ya no valen. Su solicitud sigue abierta. Contacte con los guardianes: {total} de ellos deben aprobarla de nuevo antes del {date}, y el plazo de espera empieza después.',
+    'Su solicitud sigue abierta. Contacte con los guardianes: al menos {total} de ellos deben aprobarla de nuevo antes del {date}, y el plazo de espera empieza después.',
   'missing-documents':
     'Aún no hay suficientes guardianes que hayan visto todos los documentos necesarios. Pregunte a un guardián cuáles faltan.',
   'missing-death-check':
