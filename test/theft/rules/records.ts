@@ -134,7 +134,7 @@ export class StoredClaim {
   vote(decision: 'approve' | 'reject', now: number, reason?: object): void {
     const body = { issuedAt: now, death: this.death, reason };
     for (const guardian of QUORUM) {
-      const statement = { id: `vote ${this.votes.length}`, body };
+      const statement = { id: `vote ${this.votes.length}`, by: signedBy(guardian), body };
       const vote = { decision, guardian, claimId: this.claim.id, by: signedBy(guardian), statement };
       this.votes.push({ vote, knownAt: now });
     }

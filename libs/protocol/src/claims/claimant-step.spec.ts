@@ -109,10 +109,11 @@ describe('the mail to a claimant after a new version', () => {
 });
 
 describe('the mail to a claimant after a reshare for theft', () => {
-  const voided = { ...APPROVED, voidedIn: 3 };
+  const voidings = [{ cause: 'theft', since: { epoch: 3, at: 0 } }] as const;
+  const voided = { ...APPROVED, voidings };
 
   it.each([0, 1])('says why approvals are needed again, with %i given since', (approvals) => {
-    const found = findClaimantStep({ ...OPEN, voidedIn: 3, approvals }, 0);
+    const found = findClaimantStep({ ...OPEN, voidings, voidedBy: 'theft', approvals }, 0);
     expect(found).toMatchObject({ event: 'voided', key: 'admitted/theft/3' });
   });
 
@@ -124,6 +125,13 @@ describe('the mail to a claimant after a reshare for theft', () => {
     const keys = [0, 31].map((day) => keyOf({ ...voided, items: [item()] }, day));
     expect(keys).toEqual(['waiting/1/theft/3', 'ready/1/theft/3']);
     expect(keyOf({ ...voided, status: 'withdrawn' }, 0)).toBe('withdrawn');
+  });
+
+  it('names a later lowering of a quorum while approvals are lacking, and repeats no wait for it', () => {
+    const both = [...voidings, { cause: 'lower-quorum', since: { epoch: 4, at: 0 } }] as const;
+    const found = findClaimantStep({ ...OPEN, voidings: both, voidedBy: 'lower-quorum' }, 0);
+    expect(found).toMatchObject({ event: 'voided', cause: 'lower-quorum', key: 'admitted/lower-quorum/4' });
+    expect(keyOf({ ...voided, voidings: both, items: [item()] }, 0)).toBe('waiting/1/theft/3');
   });
 });
 

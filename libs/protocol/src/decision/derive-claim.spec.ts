@@ -342,7 +342,8 @@ describe('promise 7: the rightful person', () => {
     story.wait(190).reshare({ afterTheft: true }).wait(10).reshare();
     expect(claim.derive().state).toMatchObject({ status: 'open', expiresAt: START + 370 * DAY });
     expect(ended.derive().state.expiresAt).toBe(START + 180 * DAY);
-    expect(claim.approve().outlook()).toEqual({ a1: 400 });
+    expect(claim.approve().outlook()).toEqual({ a1: 'NOT_MATCHED' });
+    expect(claim.match().outlook()).toEqual({ a1: 400 });
     expect(late.approve().match().outlook()).toEqual({ a1: EXPIRED });
   });
 

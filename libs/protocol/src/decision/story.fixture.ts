@@ -36,7 +36,7 @@ type Writable<T> = { -readonly [K in keyof T]: T[K] extends readonly (infer E)[]
 
 const dated = new Map<number, string>();
 /** Any statement with this time, for a commit certificate. */
-function statementAt(issuedAt: number): string {
+export function statementAt(issuedAt: number): string {
   if (!dated.has(issuedAt))
     dated.set(
       issuedAt,
@@ -155,16 +155,16 @@ export class Story {
   }
 
   /** Guardian 6 replaces guardian 5. One signer's clock is far behind, and another's far ahead. */
-  reshare({ afterTheft = false, policies = {} } = {}): this {
+  reshare({ afterTheft = false, policies = {}, size = this.membership.size } = {}): this {
     const { current, chain } = this.membership;
     const epoch = current.epoch + 1;
     const config: Unsigned = {
-      ...{ ...current, epoch, id: `config ${epoch}`, statement: { body: { afterTheft } } },
+      ...{ ...current, epoch, size, id: `config ${epoch}`, statement: { body: { afterTheft } } },
       guardians: [1, 2, 3, 4, 6].map((index) => ({ index })),
       policies: { ...this.membership.signedPolicies, ...policies },
     };
     const certificate: Unsigned = { proof: [2 * START, 1, this.now].map(statementAt) };
-    const key = JSON.stringify([epoch, this.now, afterTheft, config.policies]);
+    const key = JSON.stringify([epoch, this.now, afterTheft, size, config.policies]);
     if (!this.#configs.has(key)) this.#configs.set(key, { config, certificate });
     return this.#enter(new Membership({ chain: [...chain, this.#configs.get(key)] }));
   }
@@ -188,6 +188,7 @@ export class Claim {
   readonly openedAt: number;
   readonly votes: KnownVote[] = [];
   readonly vetoes: OwnerAct[] = [];
+  readonly vouches: Unsigned[] = [];
   readonly matches: Unsigned[] = [];
   readonly certified: Unsigned[] = [];
   readonly holds: Unsigned[] = [];
@@ -211,7 +212,7 @@ export class Claim {
     for (const guardian of guardians) {
       const date = new Date(story.diedAt ?? this.openedAt).toISOString().slice(0, 10);
       const body = { issuedAt: story.now, ...(this.kind === 'inheritance' && { death: { check: 'register', date } }) };
-      const statement = { id: `vote ${this.votes.length}`, body };
+      const statement = { id: `vote ${this.votes.length}`, by: story.by(guardian), body };
       const vote: Unsigned = { decision, guardian, claimId, by: story.by(guardian), statement };
       this.votes.push({ vote, knownAt: story.now });
     }
@@ -308,7 +309,7 @@ export class Claim {
       admittedAt: openedAt,
       isWithdrawn: false,
       stored: { status: 'open', expiresAt: 0 },
-      ballots: ballotsOf(votes, [], story.membership),
+      ballots: ballotsOf(votes, this.vouches, story.membership),
       releases: story.releases.filter((each) => each.claimId === claimId),
       covers: new Set([...story.items.values()].flatMap(({ versions }) => versions.map((each) => each.manifestId))),
       heirs: claimRules(kind).isForHeirs ? heirs : undefined,

@@ -166,8 +166,8 @@ describe.each(EPOCHS)('when votes are counted in epoch $epoch', (federation) => 
 describe('findEffectiveVote', () => {
   const [yes, again, no] = [voteOf(1), voteOf(1, 'approve', { method: 'video' }), voteOf(1, 'reject')];
 
-  it("returns a guardian's rejection if there is one, and otherwise its first approval", () => {
-    expect(findEffectiveVote([voteOf(2, 'reject'), yes, again], 1)).toBe(yes);
+  it("returns a guardian's rejection if there is one, and otherwise its last approval", () => {
+    expect(findEffectiveVote([voteOf(2, 'reject'), yes, again], 1)).toBe(again);
     expect(findEffectiveVote([yes, no, again], 1)).toBe(no);
     expect(findEffectiveVote([no, yes], 1)).toBe(no);
     expect(findEffectiveVote([yes, no], 2)).toBeNull();
@@ -195,7 +195,9 @@ describe('when votes of two epochs are sorted into ballots', () => {
     const ballots = ballotsOf(known([voteOf(6, 'approve', {}, SECOND), ...old]), [], membership);
     expect(ballots.map(({ config }) => config.id)).toEqual([FIRST.config.id, SECOND.config.id]);
     expect(ballots.map(({ votes }) => votes.map(({ vote }) => vote.guardian))).toEqual([[1, 2, 3], [6]]);
-    expect(ballotsOf([], [], FIRST.membership)).toEqual([{ config: FIRST.config, votes: [] }]);
+    expect(ballotsOf([], [], FIRST.membership)).toEqual([
+      { config: FIRST.config, since: { epoch: 1, at: 0 }, votes: [] },
+    ]);
   });
 
   it('counts an old vote in the current config too, once its guardian vouches for it', () => {
