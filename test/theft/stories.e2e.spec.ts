@@ -23,6 +23,10 @@ const STORIES = [
   'he steals her phone; he reports her phone as his, and recovers her wallet under his own name; she reports; he renames her wallet; 130 days pass; every guardian is replaced',
   'he steals her phone; he renames her wallet; she names Dina; she reports',
   'he steals her phone; she dies; he deletes her wallet; 130 days pass',
+  'he steals her phone; he adds himself; 35 days pass; she recovers; she reports; she adds a granddaughter',
+  'he steals her phone; he adds himself; 35 days pass; she recovers; she adds a granddaughter; she reports',
+  'he steals her phone; she names Dina; 35 days pass; she recovers; she reports',
+  'he steals her phone; he names himself in her will; she reports; she takes over her will; she answers her new phone’s questions',
 ];
 
 it.each(STORIES)('keeps the six properties when %s', (events) => {

@@ -86,6 +86,7 @@ export * from './owner/enrolment/stage-and-commit.js';
 export * from './owner/enrolment/stored-enrolment.js';
 export * from './owner/fetch-policy.js';
 export * from './owner/finish-enrolments.js';
+export * from './owner/health/open-choice.js';
 export * from './owner/health/result.js';
 export * from './owner/inspect-vault-shares.js';
 export * from './owner/join-and-enrol.js';

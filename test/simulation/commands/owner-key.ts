@@ -19,6 +19,7 @@ import {
   THIEF,
   heirsAddressOf,
 } from '../people.js';
+import { chooseIfAsked } from './choose.js';
 
 /** An owner's requested conditions. All but the delay concern heirs, and are ignored without a will. Null is the default. */
 export const TERMS = fc.record({
@@ -93,6 +94,7 @@ function draftWill({ federation, reshare }: Life, { form, device }: RealItem, te
 
 /** The same conditions for the oracle and for the client. */
 export async function draftPolicy(life: Life, item: RealItem, terms: Terms, withWill: boolean) {
+  await chooseIfAsked(life, item, actOf(item));
   const { owner, form } = item;
   const { delayDays } = terms;
   const mail = terms.mail ?? `${mailPrefixOf(item)}${item.policies.length + 1}@example.org`;

@@ -1,11 +1,4 @@
-import {
-  ClientError,
-  fetchPolicy,
-  type OfferedConditions,
-  readState,
-  recover as runRecovery,
-  type Recovered,
-} from '@wardkeep/client/internal';
+import { ClientError, fetchPolicy, readState, recover as runRecovery, type Recovered } from '@wardkeep/client/internal';
 import { fromUtf8 } from '@wardkeep/crypto/internal';
 import type { CaseView } from '@wardkeep/operator';
 import { parseEnvelopeOf } from '@wardkeep/protocol/internal';
@@ -20,8 +13,8 @@ import type { Life } from '../life.js';
 import { isLooser } from '../oracle/announcements.js';
 import { DAY, type Policy } from '../oracle/history.js';
 import { guessLimitOf, pathOf } from '../oracle/release.js';
-import { mustKeepPlan } from '../oracle/retention.js';
 import { IMPOSTOR, type RealClaim, type RealItem, type RealVersion, targetsOf, needsWords } from '../people.js';
+import { chooseHers } from './choose.js';
 import { command, NO_ARGS } from './command.js';
 import { actOf, addVersion, canRenew, type Committed, NO_CONDITIONS } from './owner-key.js';
 
@@ -118,6 +111,7 @@ async function readSignedPolicy(life: Life, item: RealItem): Promise<Policy> {
     executors: inheritance.executors.map(
       ({ digest }) => item.owner.executors.find((each) => each.digest === digest)!.identity.givenNames,
     ),
+    ...(inheritance.namesNobody && { namesNobody: true }),
     waitingDays: days(inheritance.waitingSeconds),
     silenceDays: inheritance.silenceSeconds / 86_400,
     notBefore: inheritance.notBefore ?? 0,
@@ -154,20 +148,6 @@ function checkAsked(life: Life, claim: RealClaim, item: RealItem, { ownership }:
   const [before, last] = item.policies.slice(-2) as [Policy, Policy];
   const isRecent = last.at > claim.openedAt - 7 * DAY && last.key === before.key && isLooser(item, last, before);
   if (isRecent) life.fail('defaults', `${claim.name} signed conditions for ${item.name} without asking`);
-}
-
-/** She picks the last conditions that she signed, if they are on offer. Each policy has its own address. */
-export function chooseHers(life: Life, item: RealItem, offered: readonly OfferedConditions[]): OfferedConditions['id'] {
-  const hers = item.policies.findLast(({ isByThief }) => !isByThief)!;
-  const chosen = offered.findLast(({ plan }) => plan?.owner.mail === hers.mail);
-  if (chosen === undefined && hers === item.policies.at(-1) && mustKeepPlan(life.situationOf(item.owner), item, hers))
-    life.fail('defaults', `her own conditions for ${item.name} are not on offer`);
-  const { id, plan } = chosen ?? offered[0]!;
-  item.chosen = item.policies.findLast(({ mail }) => mail === plan?.owner.mail) ?? {
-    ...[...item.policyIds].find(([, each]) => each === id)![0],
-    mail: null,
-  };
-  return id;
 }
 
 /** Whether t guardians have signed a release. They can, although the payload is damaged and the claimant gets no secret. */

@@ -31,11 +31,12 @@ import {
   type RealItem,
   type RealVersion,
 } from '../people.js';
+import { chooseHers } from './choose.js';
 import { command, NO_ARGS } from './command.js';
 import { addItem, newItem } from './enrol.js';
 import { interrupt } from './interrupt.js';
 import { activeItems, actOf, addVersion, draftPolicy } from './owner-key.js';
-import { chooseHers, takeOver, unfinishedClaims, wantedBy } from './recover.js';
+import { takeOver, unfinishedClaims, wantedBy } from './recover.js';
 
 const APP = 'Harbour';
 const MNEMONIC = 'legal winner thank year wave sausage worth useful legal winner thank yellow';

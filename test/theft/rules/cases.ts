@@ -28,8 +28,11 @@ export function formOf(node: Node, stored: StoredClaim, key: string, since: numb
   const { claimIds } = rules.viewerOf(stored.recordOn([]));
   const permissions = node.dated.filter((each) => rules.isStanding(each) && claimIds.includes(each.claimId!));
   const shown = node.items.filter((item) => item.listUnder(claim.names).length > 0);
+  const { versions, wills } = node.settle(stored);
+  const copies = [...versions, ...wills].flatMap(({ record }) => [...rules.copiesOf(record).keys()]);
   const all = shown
     .flatMap(({ record }) => [...record.policies, ...record.deletions])
+    .filter((act) => act.by === key || !copies.some((id) => 'id' in act && act.id === id))
     .map((act) => {
       const { by, backupId, receivedAt: at } = act;
       const what = 'body' in act ? { conditions: { named: peopleIn(act) } } : { kind: 'deletion', conditions: null };

@@ -142,7 +142,7 @@ export class StoredClaim {
   }
 
   override(backupId: string, ownerKey: string, since: number, now: number): void {
-    const statement = { body: { type: 'dated-override', since, issuedAt: now } };
+    const statement = { body: { type: 'dated-override', since, issuedAt: now, needsChoice: true } };
     for (const guardian of QUORUM)
       this.overrides.push({ guardian, backupId, ownerKey, statement, by: signedBy(guardian), knownAt: now });
   }

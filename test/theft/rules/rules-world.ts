@@ -46,18 +46,13 @@ class RulesWorld implements World {
       if (version === null && this.#ownVersion(item).paths.inheritance === undefined) return null;
       const stored: Unsigned = record.policies.at(-1);
       const paths = editedPaths(stored, change, person, isWill);
-      if (paths === null || (person === 'Ada' && !isFirst && this.#mustChooseFirst(item, paths))) return null;
+      // As the client's `requireChosen`. The thief needs no client.
+      if (paths === null || (person === 'Ada' && !isFirst && this.#findChoice(item) !== null)) return null;
       if (version === null) item.addPolicy(paths, true, this.#step());
       else item.commit(version, paths, this.#step());
       if (isFirst) node.items.push(item);
     }
     return { heir: heirOf(record.policies.at(-1)) };
-  }
-
-  /** As the client's `requireChosen`: it keeps no list of heirs while their owner has yet to choose. */
-  #mustChooseFirst(item: StoredItem, paths: Unsigned): boolean {
-    const isKept = heirOf({ body: { paths } }) === heirOf(item.record.policies.at(-1));
-    return isKept && this.#findChoice(item)?.reason === 'void';
   }
 
   /** The version that the key in force made last, or else took over. */
@@ -90,6 +85,7 @@ class RulesWorld implements World {
     if (item === undefined || item.record.versions.length === 0 || this.#node.refusesChange(key, id)) return false;
     if (this.#findChoice(item) === null) return false;
     item.addPolicy(pathsFor(heir, 'Ada', this.#ownVersion(item).paths.recovery === undefined), true, this.#step());
+    item.record.policies.at(-1)!.body.isChoice = true;
     return true;
   }
 

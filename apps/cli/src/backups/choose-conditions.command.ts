@@ -17,7 +17,7 @@ export const offerLines = (backupId: string, offered: readonly OfferedConditions
 export const choiceLines = (backupId: string, offered: readonly OfferedConditions[]): string[] => [
   ...offerLines(backupId, offered),
   `Nothing is signed until you choose the last ones that you set: wardkeep policy choose --backup=${backupId} --conditions=ID`,
-  'If none are yours, set others with "wardkeep policy set", and tell your guardians.',
+  'You can change them only afterwards. If none are yours, tell your guardians.',
 ];
 
 export function defineChooseConditions(group: Command, session: Session): void {

@@ -45,14 +45,15 @@ export interface PolicyChange {
 /**
  * Replaces the policy and plan of a backup. Succeeds once q guardians accept.
  *
- * It loosens and drops conditions without asking: prefer `changePolicyChecked`.
+ * It loosens and drops conditions without asking, and answers an open choice of conditions. Pass only what the owner has
+ * written herself, and prefer `changePolicyChecked`.
  *
  * @throws ProtocolError POLICY_INVALID; InputError NOT_JOINED, NOT_ENROLLED, BACKUP_DELETED
  * @throws InputError INPUT_INVALID if a renewal was interrupted during its commit and must be resumed first
  * @throws RefusedError such as POLICY_INVALID or OWNER_KEY_REPLACED; TooFewGuardiansError
  */
 export function changePolicy(context: ClientContext, change: PolicyChange): Promise<readonly GuardianOutcome[]> {
-  return amendPolicy(context, change, () => change, { isChoice: true });
+  return amendPolicy(context, change, () => change, { mayChoose: true });
 }
 
 /**
@@ -61,13 +62,14 @@ export function changePolicy(context: ClientContext, change: PolicyChange): Prom
  *
  * @param amend - receives the newest policy and its plan, which is null if there is none or this device cannot decrypt
  *   it
- * @throws InputError CONDITIONS_UNCONFIRMED as `requireChosen`, unless the change `isChoice`
+ * @throws InputError CONDITIONS_UNCONFIRMED as `requireChosen`, unless the change `mayChoose`. It is then signed as her choice, if one
+ *   is open
  */
 export async function amendPolicy(
   context: ClientContext,
   { backupId, federationId }: Pick<PolicyChange, 'backupId' | 'federationId'>,
   amend: (newest: Body<'policy'>, plan: Plan | null) => Omit<PolicyToSign, 'number'>,
-  { isChoice = false } = {},
+  { mayChoose = false } = {},
 ): Promise<readonly GuardianOutcome[]> {
   await cryptoReady();
   const { federation: joined, key, owner, stored } = await openOwnBackup(context, backupId, federationId);
@@ -85,6 +87,7 @@ export async function amendPolicy(
     // The change would outrank the renewal's conditions without being based on them.
     if (committing !== undefined && newest.manifest === stored.manifest && isSealedFor(committing, config))
       throw new InputError('INPUT_INVALID', 'a renewal of this backup was interrupted: resume it first');
+    if (!mayChoose) requireChosen(report, newest, config.size);
     const { paths: asked, plan } = amend(parseEnvelopeOf(newest.policy, 'policy').body, await readPlan(newest, owner));
     const { suite, paths: enrolled } = parseEnvelopeOf(newest.manifest, 'manifest').body.header;
     const unlock = enrolled.inheritance?.unlock;
@@ -93,12 +96,12 @@ export async function amendPolicy(
     const signed = [newest, ...backups].map(({ policy }) => policy);
     const inheritance = asked.inheritance && prepareForHeirs(asked.inheritance, signed, config, { issuedAt, unlock });
     const paths = { ...asked, ...(inheritance && { inheritance }) };
-    if (!isChoice) requireChosen(report, newest, paths, config.size);
     // Until a renewal, the next recovery gets only the bundle's plan key, so the content key must follow from that. After another
     // device's renewal, the recovered bundle must not open the plan.
     const bundlePlanKey = newest.manifest === stored.manifest ? stored.bundlePlanKey : undefined;
     const contentKey = bundlePlanKey && deriveContentKey(bundlePlanKey, { ...stored, number });
-    const input = { membership, ownerKey: key, backupId, suite, policy: { number, paths, plan }, issuedAt, contentKey };
+    const toSign = { number, paths, plan, isChoice: latest !== null && latest.choice !== null };
+    const input = { membership, ownerKey: key, backupId, suite, policy: toSign, issuedAt, contentKey };
     const { policy, parcels } = await buildPolicy(input, context.rng).finally(() => contentKey?.wipe());
     const statement = { text: policy.text, parcels: [...parcels] };
     return { text: policy.text, outcomes: await submitToQuorum(context, federation, statement) };

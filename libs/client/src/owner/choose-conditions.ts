@@ -127,7 +127,8 @@ async function openPlan(policy: ParsedStatement<'policy'>, keys: SealingKeyPair,
 
 /**
  * Signs the conditions that the owner has picked from {@link fetchConditions}. She should then renew the item: until she
- * does, a will also keeps the conditions that she did not pick. If none are hers, use `changePolicy`.
+ * does, a will also keeps the conditions that she did not pick. Until she has chosen, every other change and renewal
+ * throws `CONDITIONS_UNCONFIRMED`.
  *
  * @example
  * ```ts
@@ -154,5 +155,5 @@ export async function signChoice(
   const { config } = (await openOwnBackup(context, choice.backupId, choice.federationId)).federation;
   const { inheritance: heirs } = chosen.paths;
   const paths = { ...chosen.paths, ...(heirs && { inheritance: fitToGuardians(heirs, [heirs], config) }) };
-  return amendPolicy(context, choice, () => ({ paths, plan: chosen.plan ?? undefined }), { isChoice: true });
+  return amendPolicy(context, choice, () => ({ paths, plan: chosen.plan ?? undefined }), { mayChoose: true });
 }

@@ -12,6 +12,8 @@ export interface FetchedPolicy extends OwnPolicy {
   readonly manifest: string;
   /** Set if t guardians report so. After a take-over, the policy is only the last that this device knew. */
   readonly gone?: 'deleted' | 'taken-over';
+  /** Set if a thief may have made these conditions. Copy nothing from them to another item. */
+  readonly hasConditionsToChoose?: true;
 }
 
 /**
@@ -38,5 +40,10 @@ export async function fetchPolicy(
   } = await fetchBackupReport(context, federation, owner, stored);
   const newest = withNewest(stored, latest);
   const isGone = status === 'deleted' || status === 'taken-over';
-  return { ...(await openPolicy(newest, owner)), manifest: newest.manifest, ...(isGone && { gone: status }) };
+  return {
+    ...(await openPolicy(newest, owner)),
+    manifest: newest.manifest,
+    ...(isGone && { gone: status }),
+    ...(latest !== null && latest.choice !== null && !isGone && { hasConditionsToChoose: true }),
+  };
 }

@@ -21,6 +21,7 @@ import {
   isDoubted,
   stopsForHeirs,
   stopsOfVersion,
+  withoutCopies,
   withoutCoveredPolicies,
 } from './theft/dispute.js';
 import { claimedPath, claimRules, type ClaimKind } from './votes/claim-rules.js';
@@ -31,7 +32,7 @@ export interface ClaimedVersion extends VersionSummary, Pick<Target, 'on' | 'pat
   readonly committedAt: number;
   /** The conditions for heirs; null for a recovery. */
   readonly terms: HeirsTerms | null;
-  /** `policies`, with those from after the certified death marked as pending. Explain `terms` from these. */
+  /** `policies` without copies of covered ones, and with those from after the certified death marked as pending. Explain `terms` from these. */
   readonly markedPolicies: VersionState['policies'];
   /** The owner keys whose vetoes or disputed acts stop the claim, also after a release. */
   readonly vetoedBy: readonly string[];
@@ -153,7 +154,7 @@ function deriveClaimedVersion(
     state: derived.state,
     committedAt: version.committedAt,
     terms: derived.terms,
-    markedPolicies: withLatePoliciesPending(item.record, version, history.lastDay).policies,
+    markedPolicies: withLatePoliciesPending(item.record, withoutCopies(item.record, version), history.lastDay).policies,
     overriddenAt: overrideFor(item, claim),
     isHidden: version.deletedAt === null && item.versions.every(({ isCurrent }) => !isCurrent),
     closedPaths: version.fallback?.closedPaths ?? [],

@@ -65,7 +65,7 @@ describe('the conditions on offer after a take-over', () => {
     const story = takeOver(stolen()).change('a', willFor('thief')).wait(50);
     overridden(story, 150).wait(50).item('a').ownerKey = 'newer';
     expect(choiceOf(story)).toBe('void 2 3?');
-    expect(choiceOf(story.change('a', willFor('cara')).wait(40))).toBeNull();
+    expect(choiceOf(story.choose('a', willFor('cara')).wait(40))).toBeNull();
     story.item('a').ownerKey = 'newest';
     expect(choiceOf(story)).toBeNull();
   });
@@ -78,12 +78,12 @@ describe('the conditions on offer after a take-over', () => {
   it.each([
     ['thief', 'void 2 3?'],
     ['dora', 'void 2 3? 4'],
-  ])('are offered again if an override follows her own policy for %s, until she signs another', (heir, expected) => {
+  ])('are offered again if an override follows her own policy for %s, until she chooses', (heir, expected) => {
     const story = takeOver(stolen()).change('a', willFor(heir)).wait(5);
     expect(choiceOf(story)).toBeNull();
     expect(choiceOf(overridden(story, 220))).toBeNull();
     expect(choiceOf(overridden(story, 150))).toBe(expected);
-    expect(choiceOf(story.change('a', willFor('cara')))).toBeNull();
+    expect(choiceOf(story.choose('a', willFor('cara')))).toBeNull();
   });
 
   it('are none if an override covers no change', () => {
@@ -124,10 +124,11 @@ describe('the conditions on offer after a take-over', () => {
     expect(choiceOf(story, story.now, { fallback: { closedPaths: ['inheritance'] } })).toBeNull();
   });
 
-  it('stay on offer until her new key has signed a policy that took effect', () => {
+  it('stay on offer until her new key has signed her choice', () => {
     const story = takeOver(overridden(stolen(), 150));
     expect(choiceOf(story.wait(400).stage('a', willFor('dora')))).toBe('void 2 3?');
-    expect(choiceOf(story.change('a', willFor('dora')))).toBeNull();
+    expect(choiceOf(story.change('a', willFor('dora')))).toBe('void 2 3? 5');
+    expect(choiceOf(story.choose('a', willFor('dora')))).toBeNull();
   });
 
   it('keep hers and the newest if a thief signs many', () => {
@@ -145,11 +146,11 @@ describe('the heirs of an item that was taken over', () => {
     const story = takeOver(overridden(stolen(), 150).wait(7));
     expect(isBlocked(story)).toBe(true);
     expect([isBlocked(story, { policies: [] }), isBlocked(story, { paths: {} })]).toEqual([false, false]);
-    expect(isBlocked(story.change('a', willFor('cara')))).toBe(false);
+    expect(isBlocked(story.choose('a', willFor('cara')))).toBe(false);
   });
 
   it('stay blocked after that if it was not opened', () => {
-    expect(isBlocked(takeOver(overridden(stolen(), 150).wait(7), 'a1', true).change('a', willFor('cara')))).toBe(true);
+    expect(isBlocked(takeOver(overridden(stolen(), 150).wait(7), 'a1', true).choose('a', willFor('cara')))).toBe(true);
   });
 
   it.each(['a1', 'a2'])("are blocked by a thief's version if she takes over %s", (manifestId) => {

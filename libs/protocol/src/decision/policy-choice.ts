@@ -13,7 +13,8 @@ import type { ItemState } from './owner/owner-state.js';
 import type { PolicyAct } from './owner/records.js';
 import { enrolledPolicyId, isCovered, type StandingPolicy } from './owner/standing-policies.js';
 import type { VersionState } from './owner/versions.js';
-import { choicesAfter, stopsForHeirs, withoutCoveredPolicies } from './theft/dispute.js';
+import { choicesAfter } from './theft/choice.js';
+import { stopsForHeirs, withoutCoveredPolicies } from './theft/dispute.js';
 import { voidFrom } from './theft/overrides.js';
 
 /** One of the policies that may be the owner's last. */
@@ -32,7 +33,7 @@ const NEWEST_KEPT = 8;
 
 /**
  * The last policy that stands, those that were replaced since 30 days before the claim opened, and all since the first
- * that an override covers (promise 1). Oldest first; empty once her new key has signed a policy, unless an override followed.
+ * that an override covers (promise 1). Oldest first; empty once her new key has signed a policy, unless a covered one is still unanswered.
  *
  * @param item - as a recovery sees it
  * @param version - the one that she took over, or her renewal of it

@@ -54,6 +54,8 @@ export class Story {
   self: number | null = 1;
   /** The death that guardians certify. By default, it is on the day on which a claim opens. */
   diedAt: number | null = null;
+  /** False makes guardians sign overrides in the stored form that lacks this field. */
+  needsChoice = true;
   readonly items = new Map<string, Writable<ItemRecord>>();
   readonly releases: ReleaseRecord[] = [];
   readonly bouncedAt = new Map<string, number>();
@@ -88,6 +90,13 @@ export class Story {
   }
 
   change = (id: string, paths: object) => this.stage(id, paths, true);
+
+  /** Her answer to the question which conditions are hers. */
+  choose(id: string, paths: object): this {
+    this.change(id, paths).item(id).policies.at(-1)!.body.isChoice = true;
+    return this;
+  }
+
   renew = (id: string, paths: object = this.item(id).policies[0]!.body.paths) => this.stage(id, paths).commit(id);
 
   commit(id: string): this {
@@ -257,7 +266,7 @@ export class Claim {
   /** Guardians sign that a key has been in the wrong hands since a time. */
   override(ownerKey: string, since: number, ids = [...this.story.items.keys()], guardians = QUORUM): this {
     const { story } = this;
-    const statement = { body: { type: 'dated-override', since, issuedAt: story.now } };
+    const statement = { body: { type: 'dated-override', since, issuedAt: story.now, needsChoice: story.needsChoice } };
     for (const backupId of ids)
       for (const guardian of guardians)
         this.overrides.push({ guardian, backupId, ownerKey, statement, by: story.by(guardian), knownAt: story.now });

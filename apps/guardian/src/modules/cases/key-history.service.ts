@@ -3,6 +3,7 @@ import { equalBytes } from '@wardkeep/crypto/internal';
 import type { KeyAct, KeyHistory } from '@wardkeep/operator';
 import {
   type Body,
+  copiesOf,
   currentSignatures,
   earliest,
   EARLIEST_ZONE_MS,
@@ -107,11 +108,13 @@ export class KeyHistoryService {
         .filter(isDatedSignature)
         .filter((each) => each.backupId === backupId && each.ownerKey === by)
         .some((each) => notBefore > (signedDate(each, facts.revocations, membership) ?? Infinity));
-    const policies = [...records.values()].flatMap((record) =>
-      policiesInEffect(record)
-        .filter(({ by }) => by !== ownerKey)
-        .map((act) => ({ ...act, isVoid: isVoid(record, act) })),
-    );
+    const policies = [...records.values()].flatMap((record) => {
+      // A copy falls with its original, so it must not hide whom the date brings back.
+      const copies = copiesOf(record);
+      return policiesInEffect(record)
+        .filter(({ id, by }) => by !== ownerKey && !copies.has(id))
+        .map((act) => ({ ...act, isVoid: isVoid(record, act) }));
+    });
     return Promise.all(
       policies.slice(-MAX_PLANS).map(async ({ id, body, backupId, receivedAt: at, ...act }) => ({
         backupId,

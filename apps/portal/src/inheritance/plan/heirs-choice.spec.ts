@@ -25,9 +25,12 @@ const people = (together: number, ...all: IdentityInput[]) =>
   );
 const person = (identity: IdentityInput): HeirsChoice => people(1, identity);
 
-async function enrolled(choice: HeirsChoice, id?: string, identity = ANNA) {
-  const own = items.find(({ backup }) => backup.backupId === id);
-  const client = { nameExecutors, fetchPolicy: async () => ({ ...own!.policy, manifest: '' }) };
+async function enrolled(choice: HeirsChoice, id?: string, identity = ANNA, reported = {}) {
+  const fetchPolicy = async (backupId: string) => {
+    const { policy } = items.find(({ backup }) => backup.backupId === backupId)!;
+    return { ...policy, manifest: '', ...reported };
+  };
+  const client = { nameExecutors, fetchPolicy };
   const about = {
     federation: FEDERATION,
     backupId: id as BackupId | undefined,
@@ -106,4 +109,11 @@ describe('when an owner chooses who inherits', () => {
   it('removes the people together with the inheritance path', async () => {
     expect(await enrolled({ to: 'nobody' }, 'seed')).toEqual({ digests: [], mail: 'seed@example.org' });
   });
+});
+
+it('gives a new item nothing from a plan whose conditions she has yet to choose', async () => {
+  const choice = { to: 'plan', plan: items[0]!.backup.backupId } as const;
+  await expect(enrolled(choice, undefined, ANNA, { hasConditionsToChoose: true })).rejects.toThrow(
+    'choose yours first',
+  );
 });

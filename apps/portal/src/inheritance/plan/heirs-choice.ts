@@ -1,5 +1,5 @@
 /** Who inherits a backup that is being enrolled, and the policy and plan that follow from it. */
-import type { InheritanceToEnrol, OwnPolicy } from '@wardkeep/client/internal';
+import { conditionsUnconfirmed, type InheritanceToEnrol, type OwnPolicy } from '@wardkeep/client/internal';
 import type { BackupOverview, BrowserClient, CallOptions, FederationView } from '@wardkeep/client/browser';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import {
@@ -151,7 +151,11 @@ export async function forHeirs(
     return before === null ? { inheritance: null } : { inheritance: null, plan: reached({ ...before, executors: [] }) };
   }
   const stays = heirs.plan !== null && backupId !== undefined && backupIdsOf(heirs.plan).includes(backupId);
-  const template = heirs.plan === null || stays ? own : heirs.plan.items[0].policy;
+  const joined = heirs.plan === null || stays ? null : heirs.plan.items[0];
+  // A new item is not disputed, so it must not start with conditions that may be a thief's.
+  if (joined && (await client.fetchPolicy(joined.backup.backupId, federationId, options)).hasConditionsToChoose)
+    throw conditionsUnconfirmed();
+  const template = joined === null ? own : joined.policy;
   const empty = { ...EMPTY_PLAN, owner: { ...EMPTY_PLAN.owner, language } };
   const copied = template?.plan ?? empty;
   const plan = reached({ ...copied, owner: (before ?? (heirs.isOfOtherOwner === true ? empty : copied)).owner });

@@ -1,5 +1,6 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import type { DeviceOverview } from '@wardkeep/client/browser';
+import { conditionsUnconfirmed } from '@wardkeep/client/internal';
 import { useId } from 'react';
 import { useLocation } from 'react-router';
 import { withOwnerName } from '../../backups/enrolment/enrolled-identity.js';
@@ -18,7 +19,7 @@ export interface Plans {
 interface OwnPlansProps {
   /** `device` asks no guardian, and so misses changes made on the owner's other devices. */
   readonly source?: 'guardians' | 'device';
-  /** A backup to include even if it is deleted or taken over. */
+  /** The backup that the page changes. It is included even if it is deleted or taken over. */
   readonly including?: string | undefined;
   readonly children: (own: Plans) => React.JSX.Element;
 }
@@ -44,6 +45,9 @@ export function OwnPlans({ source = 'guardians', including, children }: OwnPlans
             policy: await portalClient()[read](backup.backupId, backup.federationId),
           })),
       );
+      const changed = items.find(({ backup }) => backup.backupId === including)?.policy ?? {};
+      // The form would start from conditions that may be a thief's, and apply them to the plan's other items too.
+      if ('hasConditionsToChoose' in changed) throw conditionsUnconfirmed();
       const own = items.filter(({ backup, policy }) => !('gone' in policy) || backup.backupId === including);
       return { overview, plans: plansOf(own, overview.federations, Date.now()) };
     },

@@ -3,6 +3,7 @@ import { cryptoReady } from '@wardkeep/crypto/internal';
 import { parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import { readState, type ClientContext, type GuardianOutcome } from '../../core/index.js';
 import { amendPolicy, type PolicyChange } from '../change-policy.js';
+import { requireChosen } from '../health/open-choice.js';
 import { requireStillOwn } from '../health/standing.js';
 import { fetchBackupReport, withNewest } from '../enrolment/latest-version.js';
 import { findRenewalAtStake } from '../enrolment/stored-enrolment.js';
@@ -19,15 +20,16 @@ import type { ChangePreview } from './difference.js';
  * ```ts
  * const { differences } = await previewPolicyChange(context, { backupId, paths: { recovery: {} }, plan: EMPTY_PLAN });
  * ```
- * @throws InputError NOT_JOINED, NOT_ENROLLED, BACKUP_DELETED; RefusedError OWNER_KEY_REPLACED
+ * @throws InputError NOT_JOINED, NOT_ENROLLED, BACKUP_DELETED, CONDITIONS_UNCONFIRMED; RefusedError OWNER_KEY_REPLACED
  */
 export async function previewPolicyChange(context: ClientContext, change: PolicyChange): Promise<ChangePreview> {
   await cryptoReady();
   const { backupId, paths, plan } = change;
   const { federation, stored, owner } = await openOwnBackup(context, backupId, change.federationId);
-  const { latest, standing } = await fetchBackupReport(context, federation, owner, stored);
-  requireStillOwn(standing, stored);
-  const newest = withNewest(stored, latest);
+  const report = await fetchBackupReport(context, federation, owner, stored);
+  requireStillOwn(report.standing, stored);
+  const newest = withNewest(stored, report.latest);
+  requireChosen(report, newest, federation.config.size);
   const { body } = parseEnvelopeOf(newest.policy, 'policy');
   const differences = comparePolicies(body, await readPlan(newest, owner), change, federation);
   const ends = findRenewalAtStake(await readState(context), backupId)?.manifest ?? null;

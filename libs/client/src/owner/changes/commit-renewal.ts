@@ -45,10 +45,9 @@ export async function commitRenewal(
   if (report !== null) requireNotTakenOver(report.standing);
   const latest = report?.latest ?? null;
   const newest = known && withNewest(known, latest);
+  if (report && newest) requireChosen(report, newest, federation.config.size);
   const kept = newest === undefined ? {} : await inheritedSettings(newest, key, request);
   const filled = { ...request, ...kept, label: request.label ?? known?.label };
-  const paths = { recovery: filled.policy, inheritance: filled.inheritance?.policy };
-  if (report && newest) requireChosen(report, newest, paths, federation.config.size);
   return enrolVersion(
     context,
     { ...filled, isRecovered: source === 'stored' },

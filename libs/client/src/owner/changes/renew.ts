@@ -88,6 +88,7 @@ async function prepareRenewal(context: ClientContext, asked: RenewRequest) {
   const { latest, standing } = report;
   requireNotTakenOver(standing);
   const newest = withNewest(stored, latest);
+  requireChosen(report, newest, federation.config.size);
   const state = await readState(context);
   const isDeleted = isDeletedElsewhere(standing, stored);
   // Whoever deleted it may have changed its conditions too, and she must see that before she brings them back.
@@ -109,7 +110,6 @@ async function prepareRenewal(context: ClientContext, asked: RenewRequest) {
   const label = asked.label ?? renewedLabel(state, stored, [...asked.secrets, ...secrets]);
   const request = { ...asked, ...kept, inheritance, label };
   const policy = policyOf(request, inheritance?.policy, old.policy.number + 1);
-  requireChosen(report, newest, policy.paths, federation.config.size);
   const replaces = [newest.manifest, newest.policy, old.isDeleted];
   const consent = consentTo(context, { replaces, identity, memorable, secrets, phrase: heirs?.phrase, policy });
   return { federation, old, request, secrets, policy, consent };

@@ -6,6 +6,7 @@ import {
   type JoinedFederation,
   type StoredEnrolment,
 } from '../../core/index.js';
+import { requireChosen } from '../health/open-choice.js';
 import { deletedError, isDeletedElsewhere, requireNotTakenOver } from '../health/standing.js';
 import { getOwnerKey } from '../owner-key.js';
 import { fetchBackupReport } from './latest-version.js';
@@ -16,7 +17,8 @@ import { discardPending, saveBackup, stopWaiting } from './stored-enrolment.js';
 /**
  * Also ends a pending version that can never be finished, so that the owner is not asked about it for ever.
  *
- * @throws RefusedError OWNER_KEY_REPLACED; InputError BACKUP_DELETED; TooFewGuardiansError if fewer than q respond
+ * @throws RefusedError OWNER_KEY_REPLACED; InputError BACKUP_DELETED, CONDITIONS_UNCONFIRMED
+ * @throws TooFewGuardiansError if fewer than q respond
  */
 export async function requireResumable(
   context: ClientContext,
@@ -27,7 +29,8 @@ export async function requireResumable(
   const state = await readState(context);
   const replaced = state.backups.find((each) => isSameBackup(each, pending));
   if (replaced === undefined && pending.commit === null) return;
-  const { standing, outcomes } = await fetchBackupReport(context, federation, getOwnerKey(state, pending), pending);
+  const report = await fetchBackupReport(context, federation, getOwnerKey(state, pending), pending);
+  const { standing, outcomes } = report;
   // A first version that was taken over must have been committed. Once it is stored, check-ups report its fate.
   if (standing.status === 'taken-over') {
     if (replaced === undefined) await saveBackup(context, pending);
@@ -48,4 +51,5 @@ export async function requireResumable(
   const need = federation.config.size.approvalThreshold;
   if (outcomes.filter(({ kind }) => kind === 'ok').length < need)
     await failWaiting(context, pending, quorumError('check-up', need, outcomes));
+  if (pending.commit === null) requireChosen(report, pending, federation.config.size);
 }

@@ -1,11 +1,10 @@
 /** Whether the owner of a recovered item has yet to choose its conditions (docs/protocol/recovery.md). */
-import { parseEnvelopeOf, type Body, type CheckUpResponse, type FederationSize } from '@wardkeep/protocol/internal';
+import { parseEnvelopeOf, type CheckUpResponse, type FederationSize } from '@wardkeep/protocol/internal';
 import { InputError, quorumError, type Outcome, type StoredBackup } from '../../core/index.js';
 import type { BackupHealth } from './result.js';
 import type { Standing } from './standing.js';
 
 type Report = Pick<CheckUpResponse, 'recovered'>;
-type Paths = Body<'policy'>['paths'];
 
 /** `void`: an override covers one of the policies. `changed`: they only changed shortly before the recovery. */
 export type OpenChoice = 'void' | 'changed' | null;
@@ -48,29 +47,18 @@ export const conditionsUnconfirmed = (): InputError =>
   );
 
 /**
- * While a policy is void, no change may carry the stored beneficiaries over, or the stored conditions of a backup without heirs
- * (promise 1). An owner who sets other ones has made her choice.
+ * While her choice is open, nothing else may be signed (promise 1). Apps start every form from the stored conditions, so any
+ * change or renewal could carry a part of the thief's along.
  *
  * @throws InputError CONDITIONS_UNCONFIRMED; TooFewGuardiansError if too few say whether a former key's policy may be kept
  */
 export function requireChosen(
   { latest, standing, outcomes }: BackupReport,
-  { policy, ownerKey }: StoredBackup,
-  asked: Paths,
+  { policy, ownerKey }: Pick<StoredBackup, 'policy' | 'ownerKey'>,
   size: FederationSize,
 ): void {
-  const { paths, signer } = parseEnvelopeOf(policy, 'policy').body;
-  if (gistOf(asked) !== gistOf(paths)) return;
-  if (latest?.choice === 'void') throw conditionsUnconfirmed();
-  if (signer.key === ownerKey) return;
+  // Nothing can be chosen for a deleted item, so the renewal that brings it back comes first.
+  if (latest !== null && latest.choice !== null && standing.status !== 'deleted') throw conditionsUnconfirmed();
+  if (parseEnvelopeOf(policy, 'policy').body.signer.key === ownerKey) return;
   if (latest === null && standing.status === 'unknown') throw quorumError('check-up', size.recoverThreshold, outcomes);
 }
-
-const gistOf = ({ recovery, inheritance }: Paths): string =>
-  JSON.stringify(
-    inheritance?.executors.map(({ digest }) => digest) ?? [
-      recovery?.approvals,
-      recovery?.delaySeconds,
-      recovery?.heirs,
-    ],
-  );

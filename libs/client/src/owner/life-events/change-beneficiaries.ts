@@ -11,6 +11,7 @@ import { InputError, type ClientContext } from '../../core/index.js';
 import type { PolicyChange } from '../change-policy.js';
 import { previewPolicyChange } from '../changes/checked-policy.js';
 import type { ChangePreview } from '../changes/difference.js';
+import { conditionsUnconfirmed } from '../health/open-choice.js';
 import { nameExecutors, type ExecutorInput } from '../name-executors.js';
 import { openOwnBackup } from '../owner-statement.js';
 import { isUnopenedWill } from '../unopened-will.js';
@@ -55,7 +56,7 @@ export function requireDistinct(people: readonly IdentityInput[], now: number): 
  * await changePolicyChecked(context, { ...change, consent });
  * ```
  * @throws InputError INPUT_INVALID if the people do not fit the present list, or if too few would remain
- * @throws InputError NOT_JOINED, NOT_ENROLLED; ProtocolError as `normalizeIdentity`
+ * @throws InputError NOT_JOINED, NOT_ENROLLED, CONDITIONS_UNCONFIRMED; ProtocolError as `normalizeIdentity`
  */
 export async function previewBeneficiaryChange(
   context: ClientContext,
@@ -67,7 +68,8 @@ export async function previewBeneficiaryChange(
   const { stored } = await openOwnBackup(context, backupId, request.federationId);
   const { federationId, ownerKey } = stored;
   const item = await fetchItem(context, stored);
-  const { paths, manifest } = item.policy;
+  const { paths, manifest, hasConditionsToChoose } = item.policy;
+  if (hasConditionsToChoose) throw conditionsUnconfirmed();
   const { inheritance } = paths;
   if (inheritance === undefined) throw invalid('this backup is left to nobody: renew it, and leave it to someone');
   if (item.policy.plan === null && inheritance.executors.length > 0)

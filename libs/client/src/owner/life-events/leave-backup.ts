@@ -78,7 +78,7 @@ export async function prepareInheritance(
       results.push(await testSecretPhrase(context, { backupId, federationId, phrase }));
   if (results.includes('mismatch') && !results.includes('match'))
     throw new InputError('INPUT_INVALID', 'these heirs have another secret phrase: give that of their other items');
-  const template = itemsOfSameHeirs[0]?.policy;
+  const template = itemsOfSameHeirs.find(({ policy }) => policy.hasConditionsToChoose !== true)?.policy;
   const detailed = beneficiaries.map((person) => withKnownDetails(person, template, now));
   const { named, told } = await nameExecutors(context, detailed, { federationId });
   const copied = template?.plan ?? EMPTY_PLAN;

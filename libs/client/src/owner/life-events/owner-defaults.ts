@@ -49,8 +49,8 @@ export async function ownerDefaults(context: ClientContext, request: OwnerDefaul
   const given = request.mail ?? (request.plan ? findOwnerMail(request.plan) : findMailAddress(request.contact ?? ''));
   if (given !== null) return always;
   for (const { backupId } of itemsOfPerson(items, storedIdentityOf(state, request.identity), now)) {
-    const { plan } = await fetchPolicy(context, backupId, federationId);
-    const mail = plan === null ? null : findOwnerMail(plan);
+    const { plan, hasConditionsToChoose } = await fetchPolicy(context, backupId, federationId);
+    const mail = plan === null || hasConditionsToChoose ? null : findOwnerMail(plan);
     if (mail !== null) return { ...always, mail, language: request.language ?? plan?.owner.language };
   }
   return always;

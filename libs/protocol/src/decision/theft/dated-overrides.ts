@@ -45,9 +45,13 @@ export function datedOverridesOf(claim: OverridingClaim, membership: Membership)
   const signatures = claim.overrides.filter(isDatedSignature);
   return overrideSubjects(signatures).flatMap(({ backupId, ownerKey }) => {
     const own = signatures.filter((each) => each.backupId === backupId && each.ownerKey === ownerKey);
+    // It takes q signatures without `needsChoice` to keep the former rule, so one guardian can neither add nor remove the need.
+    const unmarked = own.filter(({ statement }) => statement.body.needsChoice !== true);
+    const lenient = periodsOf(unmarked, claim, membership).filter(({ endedAt }) => endedAt === null);
     return periodsOf(own, claim, membership).map((period) => {
+      const needsChoice = lenient.every(({ since }) => since > period.since);
       const effectiveAt = overrideEffectiveAt(period.signedAt, kind);
-      return { claimId, kind, backupId, ownerKey, effectiveAt, ...period };
+      return { claimId, kind, backupId, ownerKey, effectiveAt, ...period, needsChoice };
     });
   });
 }

@@ -13,7 +13,7 @@ describe('the end of a dispute', () => {
     const story = divorced().renew('a').wait(1).renew('a');
     report(story);
     expect(findDisputeEnd(seen(story))).toBeNull();
-    story.wait(8).recover('a', 'new').change('a', willFor('cara'));
+    story.wait(8).recover('a', 'new').choose('a', willFor('cara'));
     expect(findDisputeEnd(seen(story))).toBe(day(30));
     story.wait(5).renew('a').wait(5).renew('a');
     expect(findDisputeEnd(seen(story))).toBe(day(35));

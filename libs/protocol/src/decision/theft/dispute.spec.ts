@@ -35,14 +35,14 @@ describe('a dispute', () => {
     const claim = heir(report(story).story);
     story.wait(5).recover('a', 'new');
     expect(claim.outlook()).toEqual(STOPPED);
-    story.wait(5).change('a', willFor('cara'));
+    story.wait(5).choose('a', willFor('cara'));
     expect([claim.outlook(), heir(story, 'thief').outlook()]).toEqual([{ a1: 100 }, { a1: 'EXECUTOR_NOT_NAMED' }]);
     story.wait(5).change('a', willFor('cara'));
     expect(claim.outlook()).toEqual({ a1: 100 });
   });
 
   it('does not end with a choice by a key that is reported too', () => {
-    const story = report(robbed()).story.wait(5).recover('a', 'new').change('a', willFor('cara'));
+    const story = report(robbed()).story.wait(5).recover('a', 'new').choose('a', willFor('cara'));
     story.claim().approve().override('new', day(61));
     expect(heir(story).version('a1').vetoedBy).toEqual(['new', 'phone']);
   });
@@ -54,7 +54,7 @@ describe('a dispute', () => {
   });
 
   it('does not come back with a second report of the same date', () => {
-    const story = report(robbed()).story.wait(5).recover('a', 'new').change('a', willFor('cara')).wait(35);
+    const story = report(robbed()).story.wait(5).recover('a', 'new').choose('a', willFor('cara')).wait(35);
     expect(heir(report(story).story).outlook()).toEqual({ a1: 130 });
   });
 
@@ -62,7 +62,7 @@ describe('a dispute', () => {
     const story = report(divorced().renew('a', willFor('cara')))
       .story.wait(10)
       .recover('a', 'new')
-      .change('a', willFor('cara'));
+      .choose('a', willFor('cara'));
     const claim = heir(story.wait(30));
     expect(claim.outlook().a2).toBe('CLAIM_VETOED');
     story.wait(9).renew('a', willFor('cara'));
@@ -71,7 +71,7 @@ describe('a dispute', () => {
 
   it('over a will lasts until she renews it, because an impostor could choose the heir whom she replaced', () => {
     const story = takeOverWill(report(divorced(onlyWill), 5).story.wait(90), 'a', 'new')
-      .change('a', onlyWill('ben'))
+      .choose('a', onlyWill('ben'))
       .wait(39);
     const claim = heir(story, 'ben');
     expect(claim.outlook()).toEqual(STOPPED);
@@ -91,14 +91,14 @@ describe('a dispute', () => {
   });
 });
 
-describe('conditions that her recovery signed before the report', () => {
+describe('conditions that she chose in a recovery before the report', () => {
   function afterAdoption(
     signed: object,
     his: object = willFor('thief'),
     since = 20,
     hers: (heir: string) => object = willFor,
   ) {
-    const story = divorced(hers).change('a', his).wait(39).recover('a', 'new').change('a', signed).wait(35);
+    const story = divorced(hers).change('a', his).wait(39).recover('a', 'new').choose('a', signed).wait(35);
     const claim = heir(report(story, since).story).override('phone', day(since));
     const before = claim.version('a1').vetoedBy;
     story.wait(90);
@@ -126,7 +126,7 @@ describe('conditions that her recovery signed before the report', () => {
   });
 
   it('are not what she chose for a will after the report', () => {
-    const story = takeOverWill(report(divorced(onlyWill), 5).story.wait(90), 'a', 'new').change('a', onlyWill('cara'));
+    const story = takeOverWill(report(divorced(onlyWill), 5).story.wait(90), 'a', 'new').choose('a', onlyWill('cara'));
     const claim = heir(story).override('phone', day(5));
     story.wait(90);
     expect(claim.version('a1').vetoedBy).toEqual([]);
@@ -180,6 +180,6 @@ describe('nothing is erased of an item', () => {
     const dispute = () => report(robbed().recover('a', 'new').wait(100));
     const [revoked, chosen] = [dispute(), dispute()];
     expect([revoked, chosen].map(({ story }) => isKept(story.wait(400)))).toEqual([true, true]);
-    expect([revoked.revoke().story, chosen.story.change('a', willFor('cara'))].map(isKept)).toEqual([false, false]);
+    expect([revoked.revoke().story, chosen.story.choose('a', willFor('cara'))].map(isKept)).toEqual([false, false]);
   });
 });

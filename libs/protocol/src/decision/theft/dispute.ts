@@ -2,33 +2,23 @@
  * An item is disputed if a report covers its version or its conditions. Guardians cannot tell which of the key's acts were
  * hers, because the date can be too early, so nobody inherits until she or q guardians have said. Times are milliseconds since 1970.
  */
-import { earliest, isReached, latest } from '../../times.js';
-import { looserForHeirs } from '../conditions/heirs-terms.js';
+import { earliest, latest } from '../../times.js';
 import { isVoid, madeAt, type OwnerAct, type PolicyAct, type SeenItem } from '../owner/records.js';
 import { acceptedBy, enrolledPolicyId, isCovered, policiesInEffect } from '../owner/standing-policies.js';
 import type { VersionState } from '../owner/versions.js';
-import { clearedAt, covers, isStanding, isSuspect, standingOverrides, voidFrom } from './overrides.js';
-
-/**
- * The policies that an unreported key signed once an override covered another policy. Her device has asked her for each.
- * An earlier override with too late a date does not count: her recovery had no reason to ask then.
- */
-export function choicesAfter(item: SeenItem, doubted: PolicyAct): PolicyAct[] {
-  const overrides = standingOverrides(item).filter((each) => covers(each, doubted.by, acceptedBy(item, doubted)));
-  const signedAt = earliest(...overrides.map((each) => each.signedAt));
-  return policiesInEffect(item).filter(
-    (act) => act.by !== doubted.by && isReached(signedAt, act.receivedAt) && !isCovered(item, act),
-  );
-}
+import { choicesAfter, copiesOf, mixedPolicies } from './choice.js';
+import { clearedAt, covers, isStanding, isSuspect, voidFrom } from './overrides.js';
 
 /**
  * When her choice settled a covered policy; null if none has. Whoever takes over a will has not shown that it is hers.
- * Ben could pose as Ada and choose the old conditions that name him, so a will must also be renewed.
+ * Ben could pose as Ada and choose the old conditions that name him, so a will must also be renewed, by that key or a later one.
  */
 function findSettledAt(item: SeenItem, covered: PolicyAct): number | null {
   const times = choicesAfter(item, covered).map(({ by, body, receivedAt }) => {
     if (body.paths.recovery !== undefined) return receivedAt;
-    const renewal = item.commits.find((commit) => commit.by === by);
+    const renewal = item.commits.find(
+      (commit) => commit.by === by || (commit.notBefore > receivedAt && !isSuspect(item, commit.by, commit.notBefore)),
+    );
     return renewal === undefined ? null : latest(receivedAt, renewal.receivedAt);
   });
   return earliest(...times);
@@ -59,42 +49,20 @@ export function stopsForHeirs(item: SeenItem, versions: readonly VersionState[],
     ...versions.flatMap((version) => stopsOfVersion(item, version)),
   ];
   const isLifted = stops.every(({ by, notBefore }) => isVoid(item, by, notBefore, now));
-  return isLifted ? [...stops, ...carriedCopies(item, unsettled)] : stops;
-}
-
-const heirsIn = ({ body: { paths } }: PolicyAct): string =>
-  JSON.stringify(paths.inheritance?.executors.map(({ digest }) => digest) ?? paths.recovery?.heirs !== false);
-
-function loosenedIn({ body: later }: PolicyAct, { body: earlier }: PolicyAct): readonly string[] {
-  const [a, b] = [later.paths.inheritance, earlier.paths.inheritance];
-  return a === undefined || b === undefined ? [] : looserForHeirs(a, b);
-}
-
-/** Whether a policy has a covered one's heirs, and like it names others than she did or asks less of them. */
-function repeatsChange(act: PolicyAct, covered: PolicyAct, hers: PolicyAct | undefined): boolean {
-  if (heirsIn(act) !== heirsIn(covered)) return false;
-  if (hers === undefined || heirsIn(act) !== heirsIn(hers)) return true;
-  return loosenedIn(act, hers).some((field) => loosenedIn(covered, hers).includes(field));
-}
-
-/**
- * A recovery before the report may have signed the thief's conditions again, with her new key. A permission voids only his own
- * policy, so the copy must go on stopping heirs, or he would inherit through it.
- */
-function carriedCopies(item: SeenItem, unsettled: readonly PolicyAct[]): PolicyAct[] {
-  const [first] = unsettled;
-  if (first === undefined) return [];
-  const others = policiesInEffect(item).filter((act) => !isCovered(item, act));
-  const hers = others.findLast(({ body }) => body.number < first.body.number);
-  const isCopy = (act: PolicyAct): boolean => unsettled.some((each) => repeatsChange(act, each, hers));
-  return others.slice(-1).filter((act) => isCopy(act) && !choicesAfter(item, first).includes(act));
+  return isLifted ? [...stops, ...mixedPolicies(item, unsettled)] : stops;
 }
 
 /** Covered conditions do not bind heirs: the dispute stops them instead. A version keeps the policy that it was enrolled with. */
 export function withoutCoveredPolicies(item: SeenItem, version: VersionState): VersionState {
   if (item.reports.length === 0) return version;
   const ownId = enrolledPolicyId(item, version);
-  return { ...version, policies: version.policies.filter((each) => each.isSuspect !== true || each.id === ownId) };
+  const { policies } = withoutCopies(item, version);
+  return { ...version, policies: policies.filter((each) => each.isSuspect !== true || each.id === ownId) };
+}
+
+export function withoutCopies(item: SeenItem, version: VersionState): VersionState {
+  const copies = copiesOf(item);
+  return copies.size === 0 ? version : { ...version, policies: version.policies.filter(({ id }) => !copies.has(id)) };
 }
 
 /** When a revocation last freed one of an item's policies; null if none has. */

@@ -26,6 +26,8 @@ export interface KeyOverride extends OverriddenKey {
   readonly signedAt: number;
   /** When it was revoked or gave way to a later date; null while it stands. */
   readonly endedAt: number | null;
+  /** Set if only her signed choice ends its dispute. Under the others, any later policy of another key does. */
+  readonly needsChoice?: boolean;
   /** Set if its claim is known to be under another name than the one in question. */
   readonly isUnderOtherName?: boolean;
   /** Set if guardians signed it for an earlier key, from which this one took the item over. */

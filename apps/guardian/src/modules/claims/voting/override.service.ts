@@ -87,7 +87,8 @@ export class OverrideService {
       const ownerKey = signingKeyField.parse(scope.ownerKey);
       await this.decisions.renewApproval(tx, snapshot, operator);
       for (const backupId of missing.map((id) => backupIdField.parse(id))) {
-        const statement = await this.federation.sign('dated-override', { claimId, backupId, ownerKey, since });
+        const body = { claimId, backupId, ownerKey, since, needsChoice: true } as const;
+        const statement = await this.federation.sign('dated-override', body);
         await this.decisions.record(tx, statement, operator, 'case.override', `${claimId} ${backupId}`);
       }
       const isLater = earlier.some((each) => each.backupId === chosen.backupId && dateOf(each) !== since);

@@ -4,11 +4,13 @@ import {
   isReached,
   replacesFrom,
   findOwnerMail,
+  notifyingPolicies,
   policiesForHeirs,
   trustedPolicies,
   type Plan,
   type ClaimedVersion,
 } from '@wardkeep/protocol/internal';
+import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
 import { PlanService } from '../../backups/policies/plan.service.js';
@@ -39,7 +41,7 @@ export interface Recipient {
 }
 
 /** A version as a claim sees it, or as its owner's records do. Only these say whether it has been replaced. */
-type PlannedVersion = Pick<ClaimedVersion, 'manifestId' | 'policies'> & { readonly isCurrent?: boolean };
+type PlannedVersion = Pick<ClaimedVersion, 'manifestId' | 'policies' | 'record'> & { readonly isCurrent?: boolean };
 
 interface Address {
   readonly mail: string;
@@ -54,13 +56,14 @@ interface Address {
 export class RecipientsService {
   constructor(
     private readonly db: Database,
+    private readonly clock: Clock,
     private readonly keystore: Keystore,
     private readonly owners: OwnerRecordService,
     private readonly plans: PlanService,
   ) {}
 
   /**
-   * Lists everyone with an address in these backups' plans, recently replaced ones included, for `asked`.
+   * Lists everyone with an address in these backups' plans, recently replaced ones included and void ones not, for `asked`.
    *
    * @param asked - With `until`, plans that arrived after that time are left out.
    */
@@ -71,20 +74,25 @@ export class RecipientsService {
   ): Promise<readonly Recipient[]> {
     const missing = rows.filter((row) => derived.every(({ manifestId }) => manifestId !== row.manifest_id));
     const items = await this.owners.derive(this.db, missing, asked.kind);
-    const versions = [...derived, ...[...items.values()].flatMap((item) => item.versions)];
+    const versions: PlannedVersion[] = [
+      ...derived,
+      ...[...items.values()].flatMap(({ record, versions: all }) => all.map((each) => ({ ...each, record }))),
+    ];
     const found = new Map<string, Recipient>();
     for (const row of rows) {
       const { backup_id: backupId } = row;
-      const { policies = [], isCurrent: isInForce = true } =
-        versions.find((each) => each.manifestId === row.manifest_id) ?? {};
-      const known = policies.filter(
+      const version = versions.find((each) => each.manifestId === row.manifest_id);
+      if (version === undefined) continue;
+      const { record, policies, isCurrent: isInForce = true } = version;
+      const known = notifyingPolicies(record, policies, this.clock.now()).filter(
         (policy) => asked.until === undefined || isReached(replacesFrom(policy), asked.until),
       );
       const applying = policiesForHeirs(known, asked.opened_at);
       const current = isInForce ? [applying.at(-1)?.id, trustedPolicies(applying).at(-1)?.id] : [];
-      for (const { id } of applying.toReversed()) {
+      for (const { id, isForOwnerOnly } of applying.toReversed()) {
         const plan = await this.plans.find(id);
         for (const { place, mail } of peopleIn(id, plan)) {
+          if (isForOwnerOnly === true && place.role !== 'owner') continue;
           const recipient = this.recipientOf(place.role, mail);
           const before = found.get(recipient) ?? { place, recipient, backupIds: [], executors: [], isCurrent: false };
           const digest = place.role === 'executors' ? plan?.executors[place.at]?.digest : undefined;
