@@ -26,6 +26,7 @@ export { recover, viewClaim } from './recover.js';
 export { rehearse } from './rehearse.js';
 export { reject, withdrawApproval } from './reject.js';
 export { addHeirs, removeHeirs, rename, renew, undoDeletion } from './renew.js';
+export { removeBeneficiaries } from './replace-beneficiary.js';
 export { reportDeath } from './report-death.js';
 export { callOff, refresh, replace, resize, stall, stealNode } from './reshare.js';
 export { restore, saveShareFile } from './restore.js';

@@ -1,5 +1,5 @@
 // Promise 6: the changes of which the owner is told.
-import type { Item, Policy } from './history.js';
+import { admitsAnyone, type Item, type Policy } from './history.js';
 
 export type Change = 'deletion' | 'loosening' | 'replacement';
 
@@ -11,9 +11,9 @@ export function isLooser({ form }: Item, { delayDays, will }: Policy, before: Po
   if (form !== 'will' && isShorter(delayDays, before.delayDays)) return true;
   const old = before.will;
   if (will === null || old === null) return false;
-  const admitsOthers = will.executors.length === 0 || will.executors.some((name) => !old.executors.includes(name));
+  const admitsOthers = admitsAnyone(will) || will.executors.some((name) => !old.executors.includes(name));
   return (
-    (old.executors.length > 0 && admitsOthers) ||
+    (!admitsAnyone(old) && admitsOthers) ||
     isShorter(will.waitingDays, old.waitingDays) ||
     will.silenceDays < old.silenceDays ||
     will.together < old.together

@@ -1,5 +1,15 @@
 // The conditions that bind a claim, and whether its claimants and approvals meet them (promise 1).
-import { configsSince, dateOf, lastOf, lineageOf, PERIODS, type Policy, type Reading, type Will } from './history.js';
+import {
+  admitsAnyone,
+  configsSince,
+  dateOf,
+  lastOf,
+  lineageOf,
+  PERIODS,
+  type Policy,
+  type Reading,
+  type Will,
+} from './history.js';
 import { deathCheckedAt, namedAt, standingQuorumAt } from './quorums.js';
 
 /** Each entry binds until the delay of its successor is over, so the strictest of the result applies. */
@@ -25,8 +35,8 @@ export const bindingWills = (reading: Reading): Will[] => bindingPolicies(readin
 /** Those whom every binding will names; null if anyone may claim. */
 export function namedIn(reading: Reading): string[] | null {
   const lists = bindingWills(reading)
-    .map(({ executors }) => executors)
-    .filter(({ length }) => length > 0);
+    .filter((will) => !admitsAnyone(will))
+    .map(({ executors }) => executors);
   return lists[0]?.filter((name) => lists.every((each) => each.includes(name))) ?? null;
 }
 

@@ -43,8 +43,9 @@ export interface Act {
 }
 
 export interface Will {
-  /** Empty for anyone with the phrase. */
+  /** Empty for anyone with the phrase, unless she has removed them all. */
   readonly executors: readonly string[];
+  readonly namesNobody?: boolean;
   /** Null for the federation's default. */
   readonly waitingDays: number | null;
   readonly silenceDays: number;
@@ -55,6 +56,8 @@ export interface Will {
   /** A guardian who is one of the executors. */
   readonly guardian: string | null;
 }
+
+export const admitsAnyone = ({ executors, namesNobody }: Will): boolean => executors.length === 0 && !namesNobody;
 
 export interface Policy extends Act {
   /** Null for the federation's default. */

@@ -1,4 +1,5 @@
 import { type BeneficiaryEffects, changePolicyChecked, previewBeneficiaryChange } from '@wardkeep/client/internal';
+import type { InheritancePolicy } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';
@@ -27,6 +28,15 @@ function effectLines(effects: BeneficiaryEffects): string[] {
       (label) => `Their phrase for “${label}” may not open this backup: check with wardkeep test-phrase.`,
     ),
   ];
+}
+
+function nobodyLines(heirs: InheritancePolicy | undefined): string[] {
+  if (heirs?.namesNobody !== true) return [];
+  return heirs.standIn
+    ? [
+        'No heir remains. A court-appointed substitute can still claim: to forbid that, set "standIn" with wardkeep policy set.',
+      ]
+    : ['No heir remains, so nobody can claim this backup after your death.'];
 }
 
 export function addBeneficiaryCommand(program: Command, session: Session): void {
@@ -73,7 +83,8 @@ export function addBeneficiaryCommand(program: Command, session: Session): void 
             'USAGE',
             'a recovery restored this will unopened: renew it with wardkeep renew, then add the heir',
           );
-        terminal.err(joinLines(['With this change:', ...effectLines(effects).map((line) => `  ${line}`)]));
+        const lines = [...effectLines(effects), ...nobodyLines(change.paths.inheritance)];
+        terminal.err(joinLines(['With this change:', ...lines.map((line) => `  ${line}`)]));
         // On a terminal an addition is confirmed too, since it gives someone access.
         const consent = await askConsent(
           { ...preview, needsConsent: preview.needsConsent || terminal.isInteractive },

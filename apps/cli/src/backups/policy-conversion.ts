@@ -55,13 +55,14 @@ const recoveryOf = ({ waiting, approvals, heirs }: NonNullable<PolicyFile['recov
 });
 
 function inheritanceOf(
-  { together, standIn, papers, waiting, silence, notBefore, approvals }: NonNullable<PolicyFile['heirs']>,
+  { namesNobody, together, standIn, papers, waiting, silence, notBefore, approvals }: NonNullable<PolicyFile['heirs']>,
   executors: InheritancePolicy['executors'],
 ): InheritancePolicy {
   return {
     ...(waiting === undefined ? {} : { waitingSeconds: waiting }),
     ...(approvals === undefined ? {} : { approvals }),
     executors,
+    ...(namesNobody && { namesNobody }),
     together,
     standIn,
     papers,
@@ -86,6 +87,7 @@ export function policyFileOf({ paths, plan }: OwnPolicy, unlock: PathHeader['unl
               const { identity, contact, mail, language } = told;
               return [{ ...identity, contact, mail, language, guardian }];
             }),
+            ...(inheritance.namesNobody && { namesNobody: true }),
             together: inheritance.together,
             standIn: inheritance.standIn,
             papers: inheritance.papers,

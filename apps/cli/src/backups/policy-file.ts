@@ -22,6 +22,7 @@ export const POLICY_HELP = `The policy file is JSON. Every section is optional:
           "contact": "+41 44 555 01 01", "mail": "bruno@example.org", "language": "de",
           "guardian": 3 }            only if the heir is a guardian, whose vote then does not count
       ],
+      "namesNobody": false,          true with an empty list: nobody inherits, except a substitute
       "together": 1,                 number of heirs who must take part
       "standIn": true,               whether a court-appointed substitute may replace an heir
       "papers": ["appointment"],     required besides proof of death and identity: ${HEIR_PAPERS.join(', ')}
@@ -82,6 +83,7 @@ const policyFile = z.strictObject({
         }),
         MAX_EXECUTORS,
       ).default([]),
+      namesNobody: yesOrNo.default(false),
       together: count(MAX_EXECUTORS).default(1),
       standIn: yesOrNo.default(true),
       papers: list(z.enum(HEIR_PAPERS, `must be one of ${HEIR_PAPERS.join(', ')}`), HEIR_PAPERS.length).default([]),

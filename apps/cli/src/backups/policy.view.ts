@@ -1,5 +1,11 @@
 import { dayOf, type OwnPolicy } from '@wardkeep/client/internal';
-import type { InheritancePolicy, PathHeader, Plan, RecoveryPolicy } from '@wardkeep/protocol/internal';
+import {
+  asksNamed,
+  type InheritancePolicy,
+  type PathHeader,
+  type Plan,
+  type RecoveryPolicy,
+} from '@wardkeep/protocol/internal';
 import { formatDay, formatDuration, formatTime } from '../terminal/time.js';
 
 export function policyLines(
@@ -30,13 +36,15 @@ function heirsLines(asked: InheritancePolicy, plan: Plan | null, unlock: PathHea
     const name = identity === undefined ? 'a person whose name this device cannot read' : nameOf(identity);
     return guardianIndex === undefined ? name : `${name}, who is guardian ${String(guardianIndex)}`;
   });
-  const who = names.length === 0 ? 'anyone with the phrase' : names.join('; ');
+  const who = asked.namesNobody ? 'nobody' : names.length === 0 ? 'anyone with the phrase' : names.join('; ');
   return [
     `  Inheritance: released after your death to ${who}${unlock === 'phrase' && names.length > 0 ? '; with your phrase' : ''}.`,
     ...(names.length > 1 ? [`  ${String(together)} of them must take part.`] : []),
-    ...(names.length === 0
-      ? []
-      : [`  A court-appointed substitute ${standIn ? 'may' : 'may not'} replace one of them.`]),
+    ...(asksNamed(asked)
+      ? [
+          `  A court-appointed substitute ${standIn ? 'may' : 'may not'} ${asked.namesNobody ? 'claim it' : 'replace one of them'}.`,
+        ]
+      : []),
     `  Waiting time ${lengthOf(asked.waitingSeconds)}; approvals: ${countOf(asked.approvals)}.`,
     ...(papers.length === 0 ? [] : [`  Documents required besides proof of death and identity: ${papers.join(', ')}`]),
     ...(notBefore === null ? [] : [`  Not before ${formatDay(dayOf(notBefore))}`]),

@@ -224,9 +224,10 @@ function personsIn(view: CaseView, typed: readonly string[]) {
   );
   return (backupId: string): Person[] => {
     const versions = view.backups.filter((each) => each.backupId === backupId);
-    const asked = (versions.find(({ isSuperseded }) => !isSuperseded) ?? versions.at(-1))?.heirs?.named ?? [];
-    // If no executor is named, anyone with the phrase may claim, but the match still lists the claimant.
-    if (asked.length === 0) return [{ personId: view.claimId, executorDigest: null }];
+    const { heirs } = versions.find(({ isSuperseded }) => !isSuperseded) ?? versions.at(-1) ?? {};
+    const asked = heirs?.named ?? [];
+    // If anyone with the phrase may claim, the match still lists the claimant.
+    if (asked.length === 0 && heirs?.namesNobody !== true) return [{ personId: view.claimId, executorDigest: null }];
     return participants.flatMap(({ personId }): Person[] => {
       const as = stated.get(personId);
       if (as === null) return [{ personId, executorDigest: null }];

@@ -25,10 +25,10 @@ function Change({ own, forPlan = false }: ChangePageProps & { readonly own: Plan
   const now = useNow(60_000);
   const [search] = useSearchParams();
   // The query does not survive a step, so the place records it.
-  const [place, goTo] = usePlace<'intro' | 'renew' | 'forgot' | 'withoutHeirs'>('place', 'intro');
+  const [place, goTo] = usePlace<'intro' | 'renew' | 'forgot'>('place', 'intro');
   const begin = (): void => goTo(search.has('forgot') ? 'forgot' : 'renew');
   const backup = own.overview.backups.find((each) => each.backupId === backupId);
-  const current: HeirsChoice = place === 'withoutHeirs' ? { to: 'nobody' } : { to: 'plan', plan: backupId };
+  const current: HeirsChoice = { to: 'plan', plan: backupId };
   const [chosen, keep, forget] = useSessionState<HeirsChoice>(`wardkeep-who-${backupId}`, { to: 'nobody' });
   const federation = own.overview.federations.find((each) => each.federationId === backup?.federationId);
   if (backup === undefined || federation === undefined) return <Navigate replace to="/backups" />;

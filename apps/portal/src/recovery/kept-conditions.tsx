@@ -24,9 +24,9 @@ export function Conditions({
   const addresses = people.flatMap(({ mail, contact }) => [mail ?? '', contact]).filter((each) => each !== '');
   const values = {
     ...(heirs && {
-      named: names.length === 0 ? t('restoring.anyone') : format.list(names),
+      named: names.length === 0 ? t(heirs.namesNobody ? 'restoring.nobody' : 'restoring.anyone') : format.list(names),
       together: names.length > 1 ? heirs.together : undefined,
-      standIn: names.length > 0 ? yesOrNo(heirs.standIn) : undefined,
+      standIn: names.length > 0 || heirs.namesNobody ? yesOrNo(heirs.standIn) : undefined,
       waiting: period(heirs.waitingSeconds) ?? t('restoring.usual'),
       heirsApprovals: heirs.approvals,
       papers: format.list(heirs.papers.map((paper) => t(`family.conditions.paper.${paper}`))),

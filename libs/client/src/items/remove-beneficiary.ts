@@ -18,7 +18,7 @@ export interface BeneficiaryRemoval {
   /** The items on this device that the owner has confirmed as hers. No other is changed. */
   readonly backupIds: readonly BackupId[];
   readonly person: IdentityInput;
-  /** Takes that person's place. An item that names nobody else cannot be changed without one. */
+  /** Takes that person's place. Without one, an item that names nobody else is left to nobody. */
   readonly replacement?: ExecutorInput | undefined;
 }
 

@@ -15,6 +15,7 @@ import {
   type Plan,
 } from '@wardkeep/protocol/internal';
 import { openFederation, type ClientContext } from '../core/index.js';
+import { mayBeSamePerson } from './life-events/same-person.js';
 
 /** A person whom the owner names as executor. */
 export interface ExecutorInput {
@@ -47,7 +48,7 @@ export interface NamedExecutors {
  * await enrol(context, { identity, memorable, secrets, inheritance, plan: { ...EMPTY_PLAN, executors: told } });
  * ```
  * @param before - the previous plan; an executor who stays keeps the same digest, which avoids the waiting period of a
- *   looser policy
+ *   looser policy. A new executor does not get the address or contact text of one who leaves
  * @throws ProtocolError as `normalizeIdentity`, and as `requireWholeName` for a new executor
  */
 export async function nameExecutors(
@@ -60,12 +61,25 @@ export async function nameExecutors(
   const now = context.clock.now();
   const canonicalOf = (identity: IdentityInput): CanonicalIdentity => normalizeIdentity(identity, now).canonical;
   const known = new Map((before?.executors ?? []).map((each) => [canonicalOf(identityInputOf(each.identity)), each]));
+  const staying = new Set(executors.map(({ identity }) => canonicalOf(identity)));
+  const leaving = [...known].flatMap(([canonical, each]) => (staying.has(canonical) ? [] : each));
   const told: Plan['executors'] = [];
   for (const { identity, contact = '', mail = null, language = 'en' } of executors) {
     const canonical = canonicalOf(identity);
     if (!known.has(canonical)) requireWholeName(identity);
     const { digest, nonce } = known.get(canonical) ?? (await digestOf(canonical));
-    told.push({ digest, nonce, identity: plainIdentity(identity), contact: plainText(contact), mail, language });
+    // If Ben's entry is edited into Carl's and keeps its address, Ben learns of her death and Carl does not.
+    const replaced = known.has(canonical)
+      ? []
+      : leaving.filter((each) => !mayBeSamePerson(identityInputOf(each.identity), identity, now));
+    told.push({
+      digest,
+      nonce,
+      identity: plainIdentity(identity),
+      contact: replaced.some((each) => each.contact === plainText(contact)) ? '' : plainText(contact),
+      mail: replaced.some((each) => each.mail?.toLowerCase() === mail?.toLowerCase()) ? null : mail,
+      language,
+    });
   }
   const named = executors.map(({ guardianIndex }, at) => ({
     digest: told[at]?.digest ?? '',

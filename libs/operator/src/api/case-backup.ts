@@ -59,6 +59,8 @@ export const caseBackup = z.object({
       bouncedAt: timestampField.nullable(),
       together: z.int(),
       standIn: z.boolean(),
+      /** Set if `named` is empty because the owner removed every heir. Otherwise an empty list admits anyone with the phrase. */
+      namesNobody: z.boolean().optional(),
       papers: z.array(z.string()),
       named: z.array(
         z.object({

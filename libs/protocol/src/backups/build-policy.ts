@@ -1,5 +1,6 @@
 /** Builds and signs a backup's policy on the owner's device. */
 import { hkdfSha512, SecretBytes, utf8, type Rng, type SigningKey, inSteps } from '@wardkeep/crypto/internal';
+import { asksNamed } from '../decision/conditions/heirs-terms.js';
 import type { ClaimParcel } from '../encryption/attached-parcels.js';
 import type { Membership } from '../membership/membership.js';
 import type { Suite } from '../membership/suite.js';
@@ -30,6 +31,13 @@ export const DEFAULT_INHERITANCE: InheritancePolicy = Object.freeze({
   notBefore: null,
   silenceSeconds: 0,
 });
+
+/** Gives conditions other executors. Emptying a list names nobody, because it would otherwise admit those just removed. */
+export function withExecutors(before: InheritancePolicy, executors: InheritancePolicy['executors']): InheritancePolicy {
+  const { namesNobody: _, ...others } = before;
+  const isEmptied = executors.length === 0 && asksNamed(before);
+  return isEmptied ? { ...others, executors, namesNobody: true, together: 1 } : { ...others, executors };
+}
 
 /** A signed policy with its attached parcels, which hold the plan's content key. */
 export interface BuiltPolicy {

@@ -1,7 +1,13 @@
 /** Explains conditions for heirs that came too late for a claim (docs/protocol/inheritance.md). It decides no release. */
 import type { ClaimedVersion } from '../decision/claimed-versions.js';
 import { replacesFrom, trustedPolicies, type KnownPolicy } from '../decision/conditions/applicable-policies.js';
-import { heirsTerms, looserForHeirs, policiesForHeirs, type HeirsTerms } from '../decision/conditions/heirs-terms.js';
+import {
+  asksNamed,
+  heirsTerms,
+  looserForHeirs,
+  policiesForHeirs,
+  type HeirsTerms,
+} from '../decision/conditions/heirs-terms.js';
 import { effectiveMatches, heirsCertificate } from '../decision/heirs/heirs-certificate.js';
 import type { ClaimRecord, HeirsRecord } from '../decision/owner/records.js';
 import { LIMITS } from '../limits.js';
@@ -66,12 +72,14 @@ export function namedSince(
   if (on !== 'inheritance' || terms === null) return [];
   const applying = policiesForHeirs(markedPolicies, openedAt);
   const trusted = trustedPolicies(applying).map(digestsNamedBy);
-  const suspect = applying.filter(({ isSuspect }) => isSuspect === true).map(digestsNamedBy);
+  const suspect = applying
+    .filter(({ isSuspect, body: { paths } }) => isSuspect === true && paths.inheritance && asksNamed(paths.inheritance))
+    .map(digestsNamedBy);
   return [...new Set(applying.toReversed().flatMap(digestsNamedBy))].map((digest): NamedPerson => {
     if (terms.named.some((each) => each.digest === digest)) return { digest };
     if (!trusted.flat().includes(digest)) return { digest, suspectChange: 'added' };
     if (trusted.at(-1)?.includes(digest) !== true) return { digest, change: 'removed' };
-    const isStruckOut = suspect.some((named) => named.length > 0 && !named.includes(digest));
+    const isStruckOut = suspect.some((named) => !named.includes(digest));
     return isStruckOut ? { digest, suspectChange: 'removed' } : { digest, change: 'added' };
   });
 }
@@ -96,7 +104,9 @@ export function findLaterClaim(
   const claimAgainAt = delayEnds(policies, claim.openedAt).find((at) => isOvercome(termsAt(at)));
   if (claimAgainAt === undefined) return null;
   // Do not send someone who is not named yet to fetch a document or an approval.
-  const { named, asksNamed } = termsAt(claim.openedAt);
-  const isNamed = code === 'JOINS_TOO_FEW' || isOvercome({ ...termsAt(claimAgainAt), named, asksNamed });
+  const atOpening = termsAt(claim.openedAt);
+  const isNamed =
+    code === 'JOINS_TOO_FEW' ||
+    isOvercome({ ...termsAt(claimAgainAt), named: atOpening.named, asksNamed: atOpening.asksNamed });
   return { claimAgainAt, missing: isNamed ? code : 'EXECUTOR_NOT_NAMED' };
 }

@@ -138,6 +138,7 @@ export class InheritanceCaseService {
       ...(await this.bounces.describe(this.db, claim, backup)),
       together: terms.together,
       standIn: terms.standIn,
+      ...(terms.asksNamed && named.length === 0 && { namesNobody: true }),
       papers: [...terms.papers],
       named,
       ...(change === null ? {} : { change }),

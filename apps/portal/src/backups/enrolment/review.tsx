@@ -75,7 +75,13 @@ export function Review(props: ReviewProps): React.JSX.Element {
       ? null
       : [
           t('review.beneficiary', { count: Math.max(1, people.length) }),
-          people.length > 0 ? lines(people) : t('family.way.anyone'),
+          people.length > 0
+            ? lines(people)
+            : t(
+                heirs.plan !== null && template?.paths.inheritance?.namesNobody
+                  ? 'family.way.nobody'
+                  : 'family.way.anyone',
+              ),
         ],
     informed.length === 0 ? null : [t('family.informed.title'), format.list(informed)],
     heirs === null ? null : [t('review.waiting'), span(waitingSecondsOf(template, federation, unlock))],

@@ -22,6 +22,7 @@ function Heirs({ backup, health }: Pick<Item, 'backup' | 'health'>): ReactNode {
   });
   if (heirs === null) return t('list.nobody');
   if (policy === undefined) return t('list.inherited');
+  if (policy.paths.inheritance?.namesNobody === true) return t('list.nobody');
   const names = beneficiaryNames(policy, (count) => t('plan.unread', { count }));
   return names.length === 0 ? t('list.anyone') : t('letter.to', { name: format.list(names) });
 }

@@ -1,13 +1,16 @@
 import { Button, NativeSelect } from '@mantine/core';
 import type { FederationView } from '@wardkeep/client/browser';
+import { mayBeSamePerson } from '@wardkeep/client/internal';
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { NOBODY } from '../../backups/enrolment/person.js';
 import { Folded } from '../../backups/enrolment/folded.js';
 import { IdentityForm } from '../../backups/enrolment/identity-form.js';
 import { isMailFit } from './draft-fault.js';
-import type { ExecutorDraft, ReachDraft } from './family-draft.js';
+import type { ExecutorDraft } from './family-draft.js';
 import { ReachFields } from './reach-fields.js';
+
+type Details = Omit<ExecutorDraft, 'digest' | 'identity'>;
 
 interface BeneficiaryFormProps {
   /** Empty while the guardians are not known yet. */
@@ -49,8 +52,12 @@ export function GuardianSelect(props: {
 export function BeneficiaryForm(props: BeneficiaryFormProps): React.JSX.Element {
   const { guardians, initial, next, onBack, onDone, onAnother } = props;
   const { t, i18n } = useTranslation('later');
-  const [reach, setReach] = useState<ReachDraft>(initial ?? { contact: '', mail: '', language: i18n.language });
-  const [guardianIndex, setGuardianIndex] = useState(initial?.guardianIndex ?? null);
+  // The details are folded away, so those of the saved heir apply only while the form names that person.
+  const [isSaved, setIsSaved] = useState(initial !== undefined);
+  const blank = { contact: '', mail: '', language: i18n.language, guardianIndex: null };
+  const [ofSaved, setOfSaved] = useState<Details>(initial ?? blank);
+  const [ofOther, setOfOther] = useState<Details>(blank);
+  const [details, setDetails] = isSaved ? [ofSaved, setOfSaved] : [ofOther, setOfOther];
   const wantsAnother = useRef(false);
   // Not a submit button, which the Enter key would then press. Safari 15 has no `requestSubmit`.
   const submitForAnother = ({ currentTarget: { form } }: React.MouseEvent<HTMLButtonElement>): void => {
@@ -64,18 +71,25 @@ export function BeneficiaryForm(props: BeneficiaryFormProps): React.JSX.Element 
       initial={initial ?? NOBODY}
       next={next}
       onBack={onBack}
+      onTyped={({ identity }) =>
+        setIsSaved(initial !== undefined && mayBeSamePerson(initial.identity, identity, Date.now()))
+      }
       onDone={({ identity }) => {
-        if (!isMailFit(reach)) return;
-        const { contact, mail, language } = reach;
+        if (!isMailFit(details)) return;
+        const { contact, mail, language, guardianIndex } = details;
         const submit = wantsAnother.current ? onAnother : onDone;
         submit?.({ digest: null, identity, guardianIndex, contact: contact.trim(), mail, language });
       }}
     >
-      <Folded title={t('family.person.more')} mustShow={!isMailFit(reach)}>
-        <ReachFields reach={reach} onChange={setReach} isExecutor />
+      <Folded title={t('family.person.more')} mustShow={!isMailFit(details)}>
+        <ReachFields reach={details} onChange={setDetails} isExecutor />
       </Folded>
       {guardians.length === 0 ? null : (
-        <GuardianSelect guardians={guardians} value={guardianIndex} onChange={setGuardianIndex} />
+        <GuardianSelect
+          guardians={guardians}
+          value={details.guardianIndex}
+          onChange={(guardianIndex) => setDetails({ ...details, guardianIndex })}
+        />
       )}
       {onAnother === undefined ? null : (
         <Button variant="light" onClick={submitForAnother}>

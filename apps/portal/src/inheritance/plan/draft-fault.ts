@@ -11,12 +11,10 @@ import type { FamilyDraft, ReachDraft } from './family-draft.js';
 export const isMailFit = ({ mail }: Pick<ReachDraft, 'mail'>): boolean =>
   mail.trim() === '' || isMailAddress(mail.trim());
 
-/** Why a draft cannot be signed: the last heir removed, a duplicate, too few guardians left to vote, or incomplete input. */
-type DraftFault = 'lastHeir' | 'twice' | 'guardians' | 'mail' | 'unnamed';
+/** Why a draft cannot be signed: a duplicate, too few guardians left to vote, or incomplete input. */
+type DraftFault = 'twice' | 'guardians' | 'mail' | 'unnamed';
 
 interface Bounds {
-  /** Number of executors named on another device. */
-  readonly unreadableCount: number;
   readonly federation: Parameters<typeof fitToGuardians>[2];
   /** The standing conditions of the items that the draft changes. */
   readonly signed: readonly InheritancePolicy[];
@@ -35,19 +33,9 @@ function leavesEnough(voters: readonly number[], { federation, signed }: Bounds)
   return left >= Math.max(fitted.approvals ?? 0, federation.size.approvalThreshold);
 }
 
-/**
- * Conditions that name nobody admit anyone with the secret phrase, so emptying the list would not remove its last
- * person. `previewBeneficiaryChange` refuses the same.
- *
- * @param remaining - how many people the new conditions name
- */
-export const dropsLastHeir = (signed: readonly InheritancePolicy[], remaining: number): boolean =>
-  remaining === 0 && signed.some(({ executors }) => executors.length > 0);
-
 export function faultOf(draft: FamilyDraft, bounds: Bounds): DraftFault | null {
-  const { unreadableCount, signed, now } = bounds;
+  const { now } = bounds;
   const { executors, informed, owner } = draft;
-  if (dropsLastHeir(signed, executors.length + unreadableCount)) return 'lastHeir';
   const voters = executors.flatMap(({ guardianIndex }) => guardianIndex ?? []);
   const people = executors.map(({ identity }) => normalizeIdentity(identity, now).canonical);
   if (hasTwins(voters) || hasTwins(people)) return 'twice';

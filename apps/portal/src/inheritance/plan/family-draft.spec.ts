@@ -55,20 +55,11 @@ describe('when an owner edits the inheritance policy of a backup', () => {
 
 describe('when a plan cannot be signed yet', () => {
   const bounds = {
-    unreadableCount: 0,
     federation: { guardians: [{ index: 1 }, { index: 2 }, { index: 3 }], size: { approvalThreshold: 2 } },
     signed: [],
     now: Date.UTC(2026, 11, 1),
   };
   const [sister] = draft.executors;
-
-  it('refuses to empty a list of beneficiaries, but keeps one that was empty', () => {
-    const emptied = { ...draft, executors: [] };
-    const signed = [{ ...DEFAULT_INHERITANCE, executors: [{ digest: 'sister' }] }];
-    expect(faultOf(emptied, { ...bounds, signed })).toBe('lastHeir');
-    expect(faultOf(emptied, { ...bounds, signed, unreadableCount: 1 })).toBeNull();
-    expect(faultOf(emptied, { ...bounds, signed: [DEFAULT_INHERITANCE] })).toBeNull();
-  });
 
   it('names the fault in the draft', () => {
     expect(faultOf(draft, bounds)).toBeNull();
@@ -85,4 +76,16 @@ describe('when a plan cannot be signed yet', () => {
     const again = { ...sister, guardianIndex: null } as (typeof draft.executors)[number];
     expect(faultOf({ ...draft, executors: [...draft.executors, again] }, bounds)).toBe('twice');
   });
+});
+
+it('names nobody if a list of beneficiaries is emptied, but keeps one that admitted anyone', () => {
+  const emptied = (inheritance: typeof DEFAULT_INHERITANCE) => {
+    const told = { digest: 'ben', identity: { surname: 'Keller', givenNames: 'Ben', dateOfBirth: '1970-01-02' } };
+    const plan = { ...EMPTY_PLAN, executors: [{ ...told, nonce: '', contact: '', mail: null, language: 'en' }] };
+    const before = { paths: { inheritance }, plan };
+    return signedOf({ ...draftOf(before), executors: [] }, { named: [], told: [] }, before).paths.inheritance;
+  };
+  const nobody = { ...DEFAULT_INHERITANCE, namesNobody: true } as const;
+  expect(emptied({ ...DEFAULT_INHERITANCE, executors: [{ digest: 'ben' }] })).toEqual(nobody);
+  expect([emptied(nobody), emptied(DEFAULT_INHERITANCE)]).toEqual([nobody, DEFAULT_INHERITANCE]);
 });

@@ -5,6 +5,7 @@ import {
   identityInputOf,
   looserForHeirs,
   plainText,
+  withExecutors,
   type HeirPaper,
   type HeirsCondition,
   type IdentityInput,
@@ -59,6 +60,9 @@ const reachable = ({ contact, mail, language }: ReachDraft): Reachable => {
   return { contact: plainText(contact), mail: mail.trim() === '' ? null : mail.trim(), language };
 };
 
+/** Whether the owner has removed every heir. */
+export const namesNobody = (said: Pick<Said, 'paths'>): boolean => said.paths.inheritance?.namesNobody === true;
+
 /** Executors in the policy whose identity this device cannot read, because another device named them. */
 export function unreadableExecutors(said: Said): InheritancePolicy['executors'] {
   const known = new Set(said.plan?.executors.map(({ digest }) => digest));
@@ -90,12 +94,14 @@ export function draftOf(said: Said): FamilyDraft {
 }
 
 function asked(draft: FamilyDraft, executors: InheritancePolicy['executors'], said: Said): InheritancePolicy {
-  const { approvals, notBefore } = askedBy(said);
+  const all = [...unreadableExecutors(said), ...executors];
+  const { approvals, notBefore, namesNobody: isEmptied } = withExecutors(askedBy(said), all);
   const isSameDay = notBefore !== null && dayOf(notBefore) === draft.notBefore;
   return {
     ...(approvals === undefined ? {} : { approvals }),
     ...(draft.waitingSeconds === null ? {} : { waitingSeconds: draft.waitingSeconds }),
-    executors: [...unreadableExecutors(said), ...executors],
+    executors: all,
+    ...(isEmptied && { namesNobody: true }),
     together: draft.together,
     standIn: draft.standIn,
     papers: [...draft.papers],

@@ -16,9 +16,8 @@ import { BeneficiaryForm } from './beneficiary-form.js';
 import { ConditionsCard } from './conditions-card.js';
 import { ConsentStep } from './consent-step.js';
 import { faultOf } from './draft-fault.js';
-import { draftOf, type FamilyDraft, pendingChanges, unreadableExecutors } from './family-draft.js';
+import { draftOf, type FamilyDraft, namesNobody, pendingChanges, unreadableExecutors } from './family-draft.js';
 import { GuardianNotesCard, InformedCard } from './guardian-notes-card.js';
-import { LastHeirCard } from './last-heir-card.js';
 import { OwnHeirNotice } from './own-heir-notice.js';
 import { PeopleCard } from './people-card.js';
 import { PeopleChanges, usePeopleEffects } from './people-changes.js';
@@ -133,6 +132,8 @@ export function FamilyPlan({ plans, plan, shown, isPeopleOnly, isOneItem }: Fami
   const isBusy = task.isRunning || isSaved;
   const hasPhrase = unlock !== 'quorum';
   const unreadableCount = unreadableExecutors(policy).length;
+  const admitsAnyone = saved.executors.length + unreadableCount === 0 && !namesNobody(policy);
+  const hasLetters = !isPeopleOnly && (admitsAnyone || draft.executors.length + unreadableCount > 0);
   const isEdited = JSON.stringify(draft) !== JSON.stringify(saved);
   const chosen = items.filter(({ backup }) => !excluded.includes(backup.backupId));
   const changes = changesOf(chosen, { draft, saved, now, isPeopleOnly });
@@ -145,12 +146,10 @@ export function FamilyPlan({ plans, plan, shown, isPeopleOnly, isOneItem }: Fami
   const unrenewed = changes.filter((each) => each.item.backup.isUnopenedWill === true && looserIn(each).length > 0);
   const effects = usePeopleEffects(plans, ({ backup }) => chosen.some((each) => each.backup === backup), draft);
   const fault = faultOf(draft, {
-    unreadableCount,
     federation,
     signed: chosen.flatMap((item) => item.policy.paths.inheritance ?? []),
     now,
   });
-  const isLastHeir = fault === 'lastHeir';
   const isTimed = isPeopleOnly
     ? waits.some((field) => field !== 'executors' || effects.addedFrom === null)
     : changes.length > 0;
@@ -168,7 +167,7 @@ export function FamilyPlan({ plans, plan, shown, isPeopleOnly, isOneItem }: Fami
       setSaved(true);
       forget();
       forgetExcluded();
-      if (isPeopleOnly) return;
+      if (!hasLetters) return;
       const changed = changes[0]?.item.backup.backupId ?? backupId;
       await navigate(`/inheritance/letters?backup=${changed}`, { replace: true, state: { saved: true } });
     });
@@ -179,10 +178,10 @@ export function FamilyPlan({ plans, plan, shown, isPeopleOnly, isOneItem }: Fami
     keep({ ...draft, executors: [...others, executor, ...draft.executors.slice(place + 1)] });
     void navigate(-1);
   };
-  if (isSaved && isPeopleOnly) return <PeopleSaved effects={effects} backups={chosen.map(({ backup }) => backup)} />;
+  if (isSaved && !hasLetters) return <PeopleSaved effects={effects} backups={chosen.map(({ backup }) => backup)} />;
   const part = { draft, onChange: keep };
   return (
-    <UnsavedInputGuard isStored={isBusy || (step === 'plan' && (!isEdited || isLastHeir || unrenewed.length > 0))}>
+    <UnsavedInputGuard isStored={isBusy || (step === 'plan' && (!isEdited || unrenewed.length > 0))}>
       {step !== 'plan' ? (
         <Page key={step} title={t('family.person.title')} text={t('family.person.text')}>
           <BeneficiaryForm
@@ -218,18 +217,9 @@ export function FamilyPlan({ plans, plan, shown, isPeopleOnly, isOneItem }: Fami
           <UnrestoredNotice />
           <UnfinishedNotice items={unfinished} />
           <StillWaits policy={policy} />
-          <PeopleCard
-            {...part}
-            unreadableCount={unreadableCount}
-            admitsAnyone={saved.executors.length + unreadableCount === 0}
-            onPerson={goTo}
-          />
+          <PeopleCard {...part} unreadableCount={unreadableCount} admitsAnyone={admitsAnyone} onPerson={goTo} />
           <OwnHeirNotice people={draft.executors} owner={shown.backup} now={now} />
-          {isLastHeir ? (
-            <LastHeirCard backups={chosen.map(({ backup }) => backup)} />
-          ) : (
-            <PeopleChanges effects={effects} />
-          )}
+          <PeopleChanges effects={effects} />
           {isPeopleOnly ? null : (
             <>
               <ConditionsCard {...part} federation={federation} unlock={unlock} />
@@ -239,8 +229,8 @@ export function FamilyPlan({ plans, plan, shown, isPeopleOnly, isOneItem }: Fami
           )}
           {items.length > 1 ? <ItemsCard items={plan.items} excluded={excluded} onChange={keepExcluded} /> : null}
           {changes.length > 0 && !isEdited ? <Text>{t('family.items.differ', { labels: unsaved })}</Text> : null}
-          {isTimed && !isLastHeir ? <TakesEffect waits={[...new Set(waits)]} /> : null}
-          {unrenewed.length === 0 || isLastHeir ? null : (
+          {isTimed ? <TakesEffect waits={[...new Set(waits)]} /> : null}
+          {unrenewed.length === 0 ? null : (
             <SectionCard title={t('family.changed.will')} text={t('family.changed.willText')}>
               <RenewalLinks backups={unrenewed.map(({ item }) => item.backup)} action={t('family.changed.renew')} />
             </SectionCard>

@@ -3,6 +3,7 @@ import { conditionsUnconfirmed, type InheritanceToEnrol, type OwnPolicy } from '
 import type { BackupOverview, BrowserClient, CallOptions, FederationView } from '@wardkeep/client/browser';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import {
+  asksNamed,
   DEFAULT_INHERITANCE,
   EMPTY_PLAN,
   LIMITS,
@@ -11,7 +12,7 @@ import {
   type InheritancePolicy,
   type Plan,
 } from '@wardkeep/protocol/internal';
-import { dropsLastHeir, faultOf } from './draft-fault.js';
+import { faultOf } from './draft-fault.js';
 import { draftOf, type ExecutorDraft, executorsIn } from './family-draft.js';
 import {
   backupIdsOf,
@@ -102,13 +103,13 @@ export function findPeopleFault(
   now: number,
 ): ReturnType<typeof faultOf> | 'anyoneInstead' {
   const before = heirs?.previous?.paths.inheritance;
-  if (heirs?.plan === null && before !== undefined && dropsLastHeir([before], heirs.people.length))
+  if (heirs?.plan === null && heirs.people.length === 0 && before !== undefined && asksNamed(before))
     return 'anyoneInstead';
   const draft = {
     ...draftOf({ paths: {}, plan: null }),
     executors: withCurrentGuardians(heirs?.people ?? [], federation),
   };
-  return faultOf(draft, { unreadableCount: 0, federation, signed: [], now });
+  return faultOf(draft, { federation, signed: [], now });
 }
 
 /** The policy whose release conditions the new version gets: its own, unless it joins another plan. */

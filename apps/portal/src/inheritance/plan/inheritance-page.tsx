@@ -12,6 +12,7 @@ import { StorageWarning } from '../../shell/storage-warning.js';
 import { WindingDownNotice } from '../../shell/winding-down-notice.js';
 import { draftOf } from './family-draft.js';
 import { OwnPlans, type Plans } from './own-plans.js';
+import { namesNobody } from './family-draft.js';
 import { canGrow, idOf, type InheritancePlan, mayBelongTo, waitingSecondsOf } from './plans.js';
 import { changesOf } from './save-plan.js';
 import { usePlanName } from './use-plan-name.js';
@@ -59,7 +60,7 @@ function PlanCard({ plan, plans }: Pick<Plans, 'plans'> & { readonly plan: Inher
           </li>
         ))}
       </ul>
-      {canGrow(plan) ? null : <Text size="sm">{t('plan.nameFirst')}</Text>}
+      {canGrow(plan) || namesNobody(items[0].policy) ? null : <Text size="sm">{t('plan.nameFirst')}</Text>}
       <SimpleGrid cols={{ base: 1, xs: 2 }} spacing="sm">
         {canGrow(plan) && !federation.isWindingDown ? (
           <>

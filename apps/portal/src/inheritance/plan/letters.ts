@@ -2,7 +2,7 @@
 import type { FederationView } from '@wardkeep/client/browser';
 import { type HeirPaper, type IdentityInput, LIMITS } from '@wardkeep/protocol/internal';
 import { groupByOwner } from '../../kit/owner-names.js';
-import { draftOf } from './family-draft.js';
+import { draftOf, namesNobody } from './family-draft.js';
 import { type InheritancePlan, personKey, type PlanItem } from './plans.js';
 
 /** One beneficiary's letter. It covers everything that one claim can ask for. */
@@ -23,6 +23,7 @@ export function lettersOf(
 ): readonly Letter[] {
   const byPerson = new Map<string, Omit<Letter, 'owner'>>();
   for (const { federation, people, items } of plans) {
+    if (namesNobody(items[0].policy)) continue;
     for (const beneficiary of people.length === 0 ? [null] : people.map(({ identity }) => identity)) {
       const key = `${federation.federationId} ${beneficiary === null ? '' : personKey(beneficiary, now)}`;
       const letter = byPerson.get(key) ?? { key, federation, beneficiary, items: [] };

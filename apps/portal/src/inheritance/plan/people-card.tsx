@@ -13,7 +13,7 @@ export interface PartProps {
 interface PeopleCardProps extends PartProps {
   /** Number of executors named on another device. */
   readonly unreadableCount: number;
-  /** The saved conditions name nobody, and may stay so. */
+  /** The saved conditions admit anyone with the secret phrase, and may stay so. */
   readonly admitsAnyone: boolean;
   /** Edits the executor at this index. The index past the end adds one. */
   readonly onPerson: (place: number) => void;
@@ -53,7 +53,7 @@ export function PeopleCard(props: PeopleCardProps): React.JSX.Element {
   return (
     <SectionCard
       title={t('family.people.title')}
-      text={t(admitsAnyone ? 'family.people.phrase' : 'family.people.open')}
+      text={t(admitsAnyone ? 'family.people.phrase' : count === 0 ? 'family.people.none' : 'family.people.open')}
     >
       {executors.length === 0 ? null : (
         <ul className="portal-rows">
@@ -94,10 +94,10 @@ export function PeopleCard(props: PeopleCardProps): React.JSX.Element {
         </div>
       )}
       <TogetherSelect count={count} value={together} onChange={(next) => onChange({ ...draft, together: next })} />
-      {count === 0 ? null : (
+      {count === 0 && admitsAnyone ? null : (
         <Checkbox
           label={t('family.people.standIn')}
-          description={t('family.people.standInText')}
+          description={t(count === 0 ? 'family.people.standInAlone' : 'family.people.standInText')}
           checked={standIn}
           onChange={(event) => onChange({ ...draft, standIn: event.currentTarget.checked })}
         />

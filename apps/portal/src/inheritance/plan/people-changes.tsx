@@ -87,7 +87,7 @@ export function RenewedPeople({
   const draft = { executors: peopleOf(heirs), together: togetherOf(heirs) };
   const effects = usePeopleEffects(plans, ({ policy }) => policy === heirs.previous, draft);
   // `findPeopleFault` refuses such a renewal.
-  return effects.admitsAnyone ? null : (
+  return heirs.plan === null && heirs.people.length === 0 ? null : (
     <PeopleChanges effects={{ ...effects, suggestsNewPhrase: false, otherPhraseIn: [] }} />
   );
 }
@@ -104,11 +104,11 @@ export function DroppedPeople(props: {
     items.some(({ backup }) => backup.backupId === props.backupId && backup.isWill),
   );
   // A will cannot be renewed so.
-  if (isWill) return <Text>{t('family.last.willText')}</Text>;
+  if (isWill) return <Text>{t('family.dropped.will')}</Text>;
   return (
     <>
       <PeopleChanges effects={{ ...effects, suggestsNewPhrase: false }} />
-      <Text size="sm">{t('family.last.appointed')}</Text>
+      <Text size="sm">{t('family.dropped.appointed')}</Text>
     </>
   );
 }

@@ -13,7 +13,7 @@ export interface PlanItem {
 export interface InheritancePlan {
   readonly federation: FederationView;
   readonly unlock: 'phrase' | 'quorum';
-  /** Empty if anyone with the secret phrase may claim. */
+  /** Empty if anyone with the secret phrase may claim, or if the owner has removed every heir. */
   readonly people: readonly ExecutorDraft[];
   /** Oldest first. */
   readonly items: readonly [PlanItem, ...PlanItem[]];

@@ -1,6 +1,6 @@
 import { useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
-import { draftOf, unreadableExecutors } from './family-draft.js';
+import { draftOf, namesNobody, unreadableExecutors } from './family-draft.js';
 import type { InheritancePlan, PlanItem } from './plans.js';
 import { fullName } from '../../shell/full-name.js';
 
@@ -18,6 +18,7 @@ export function usePlanName(): (plan: InheritancePlan) => string {
   const { t } = useTranslation('later');
   const format = useFormat();
   return ({ items: [first] }) => {
+    if (namesNobody(first.policy)) return t('family.way.nobody');
     const names = beneficiaryNames(first.policy, (count) => t('plan.unread', { count }));
     return names.length === 0 ? t('family.way.anyone') : format.list(names);
   };

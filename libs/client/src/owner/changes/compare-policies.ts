@@ -1,5 +1,6 @@
 /** Compares the conditions and plans of two policies. */
 import {
+  asksNamed,
   EMPTY_PLAN,
   type Body,
   type InheritancePolicy,
@@ -89,7 +90,7 @@ function compareInheritance(
     ...amount('notBefore', a.notBefore ?? 0, b.notBefore ?? 0),
     ...amount('silence', a.silenceSeconds, b.silenceSeconds),
     ...rule('standIn', !a.standIn, !b.standIn),
-    ...rule('anyClaimant', a.executors.length > 0, b.executors.length > 0),
+    ...rule('anyClaimant', asksNamed(a), asksNamed(b)),
     ...[...new Set([...a.papers, ...b.papers])].flatMap((paper) =>
       named(paper, rule('papers', a.papers.includes(paper), b.papers.includes(paper))),
     ),

@@ -3,6 +3,7 @@ import {
   fitToGuardians,
   parseEnvelopeOf,
   requireValidInheritancePolicy,
+  withExecutors,
   type InheritancePolicy,
   type SealedConfig,
 } from '@wardkeep/protocol/internal';
@@ -25,7 +26,8 @@ export function prepareForHeirs(
   const before = signed
     .map((text) => parseEnvelopeOf(text, 'policy').body)
     .flatMap(({ federationId, paths }) => (federationId === config.federationId ? (paths.inheritance ?? []) : []));
-  const fitted = fitToGuardians(asked, before, config);
+  // A caller that adds heirs to stored conditions may have kept `namesNobody`.
+  const fitted = fitToGuardians(withExecutors(asked, asked.executors), before, config);
   requireValidInheritancePolicy(fitted, config, about);
   return fitted;
 }

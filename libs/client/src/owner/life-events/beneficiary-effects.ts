@@ -1,5 +1,5 @@
 /** Says what a new list of beneficiaries does, and when (docs/protocol/inheritance.md). */
-import { identityInputOf, LIMITS, type IdentityInput } from '@wardkeep/protocol/internal';
+import { asksNamed, identityInputOf, LIMITS, type IdentityInput } from '@wardkeep/protocol/internal';
 import type { OwnPolicy } from '../read-policy.js';
 import { isSamePerson } from './same-person.js';
 
@@ -19,15 +19,13 @@ export interface UnfinishedItem {
 
 /** The consequences of a change of beneficiaries. */
 export interface BeneficiaryEffects {
-  /** They stop counting at once, also in open claims, unless `admitsAnyone`. */
+  /** They stop counting at once, also in open claims. */
   readonly removed: readonly IdentityInput[];
   readonly added: readonly IdentityInput[];
   /** Claims opened from then on count the added people, in milliseconds since 1970; null if there is nothing to wait for. */
   readonly addedFrom: number | null;
   /** Too few beneficiaries can claim until `addedFrom`. */
   readonly hasGap: boolean;
-  /** Nobody is named any more. The removed people still count, and after the delay so does anyone with the phrase. */
-  readonly admitsAnyone: boolean;
   /** A removed person may know the secret phrase, which only a renewal replaces. */
   readonly suggestsNewPhrase: boolean;
   /** Labels of other items that still name a removed person, including unfinished ones. */
@@ -40,6 +38,8 @@ const DELAY_MS = LIMITS.looserInheritanceSeconds * 1000;
 
 const namedIn = ({ paths }: OwnPolicy) => paths.inheritance?.executors ?? [];
 
+const isRestricted = ({ paths }: OwnPolicy): boolean => paths.inheritance !== undefined && asksNamed(paths.inheritance);
+
 /** The beneficiaries whose names this device can read. */
 export const beneficiariesOf = (policy: OwnPolicy): IdentityInput[] =>
   (policy.plan?.executors ?? [])
@@ -48,7 +48,7 @@ export const beneficiariesOf = (policy: OwnPolicy): IdentityInput[] =>
 
 /** Naming someone in place of anyone is stricter, but a list that the present policy replaced may still apply. */
 function countsFrom({ policy, committedAt }: LeftItem, now: number): number {
-  if (namedIn(policy).length > 0) return now + DELAY_MS;
+  if (isRestricted(policy)) return now + DELAY_MS;
   return policy.number === 1 ? now : Math.max(policy.issuedAt, committedAt) + DELAY_MS;
 }
 
@@ -79,14 +79,13 @@ export function beneficiaryEffects(
   const from = added.length === 0 ? now : Math.max(...changed.map((item) => countsFrom(item, now)));
   const hasPhrase = changed.some((item) => item.hasPhrase);
   const isShort = ({ policy }: LeftItem): boolean =>
-    namedIn(policy).length > 0 && stayingIn(policy) < Math.max(together, policy.paths.inheritance?.together ?? 1);
+    isRestricted(policy) && stayingIn(policy) < Math.max(together, policy.paths.inheritance?.together ?? 1);
   const pending = unfinished.filter(({ beneficiaries = [] }) => removed.some((person) => has(beneficiaries, person)));
   return {
     removed,
     added,
     addedFrom: from > now ? from : null,
     hasGap: from > now && changed.some(isShort),
-    admitsAnyone: removed.length > 0 && people.length === 0 && changed.some(({ policy }) => stayingIn(policy) === 0),
     suggestsNewPhrase: hasPhrase && removed.length > 0,
     stillNamedIn: [...new Set([...naming(others, removed), ...pending.map(({ label }) => label)])],
     otherPhraseIn: naming(

@@ -1,8 +1,10 @@
 /** Adds, removes or replaces the beneficiaries of a backup, and keeps its other conditions. */
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import {
+  asksNamed,
   EMPTY_PLAN,
   normalizeIdentity,
+  withExecutors,
   type BackupId,
   type FederationId,
   type IdentityInput,
@@ -47,7 +49,8 @@ export function requireDistinct(people: readonly IdentityInput[], now: number): 
 }
 
 /**
- * Prepares a policy with other beneficiaries, and says when it would take effect. Changes nothing.
+ * Prepares a policy with other beneficiaries, and says when it would take effect. Changes nothing. Once the last one is
+ * removed, only an appointed executor can claim, and not even he if `standIn` is false.
  *
  * @example
  * ```ts
@@ -55,7 +58,7 @@ export function requireDistinct(people: readonly IdentityInput[], now: number): 
  * // Show the effects, and continue only if the owner agrees.
  * await changePolicyChecked(context, { ...change, consent });
  * ```
- * @throws InputError INPUT_INVALID if the people do not fit the present list, or if too few would remain
+ * @throws InputError INPUT_INVALID if the people do not fit the present list, or if too few would remain to claim together
  * @throws InputError NOT_JOINED, NOT_ENROLLED, CONDITIONS_UNCONFIRMED; ProtocolError as `normalizeIdentity`
  */
 export async function previewBeneficiaryChange(
@@ -84,16 +87,14 @@ export async function previewBeneficiaryChange(
   const stays = ({ digest }: { readonly digest: string }): boolean => removed.every((each) => each.digest !== digest);
   const { named, told } = await nameExecutors(context, add, { federationId });
   const executors = [...inheritance.executors.filter(stays), ...named];
-  // An empty list would admit anyone with the phrase, including the person just removed.
-  if (executors.length === 0)
-    throw invalid('this is the last heir: add another, renew the backup without heirs, or delete it');
-  if (executors.length < inheritance.together)
+  const heirs = withExecutors(inheritance, executors);
+  if (executors.length > 0 && executors.length < inheritance.together)
     throw invalid('too few heirs would remain to claim together: change that condition first');
   const next = {
-    paths: { ...paths, inheritance: { ...inheritance, executors } },
+    paths: { ...paths, inheritance: heirs },
     plan: { ...plan, executors: [...plan.executors.filter(stays), ...told] },
   };
-  const wanted = { people: beneficiariesOf({ ...item.policy, ...next }), together: inheritance.together };
+  const wanted = { people: beneficiariesOf({ ...item.policy, ...next }), together: heirs.together };
   const change = { backupId, federationId, ...next };
   return {
     ...(await previewPolicyChange(context, change)),
@@ -105,6 +106,6 @@ export async function previewBeneficiaryChange(
       now,
       await readUnfinishedItems(context, stored),
     ),
-    needsRenewal: add.length > 0 && present.length > 0 && isUnopenedWill({ manifest, ownerKey }),
+    needsRenewal: add.length > 0 && asksNamed(inheritance) && isUnopenedWill({ manifest, ownerKey }),
   };
 }

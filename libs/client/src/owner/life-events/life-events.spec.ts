@@ -109,13 +109,39 @@ describe('a change of beneficiaries', () => {
     await expect(client.changePolicyChecked(device, change)).rejects.toThrowCode('CHANGE_NOT_CONFIRMED');
   });
 
+  it('names nobody once the last heir is removed, and makes the next heir wait', async () => {
+    const backupId = await leave('seed', ['Ben', 'Eva'], { together: 2 });
+    const removal = await preview(backupId, [], ['Ben', 'Eva']);
+    expect(removal.differences.filter(({ change }) => change === 'loosened')).toMatchObject([{ subject: 'together' }]);
+    await client.changePolicyChecked(device, { ...removal.change, consent: removal.consent });
+    const { paths, plan } = await client.readPolicy(device, backupId);
+    expect(paths.inheritance).toMatchObject({ executors: [], namesNobody: true, together: 1 });
+    expect(plan?.executors).toEqual([]);
+    const { effects, change } = await preview(backupId, ['Ida'], []);
+    expect(effects).toMatchObject({ addedFrom: expect.any(Number), hasGap: true });
+    expect(change.paths.inheritance).not.toHaveProperty('namesNobody');
+  });
+
+  it('gives a person who takes another’s entry none of its details', async () => {
+    const details = { contact: '555', mail: 'ben@example.org' };
+    const { told } = await client.nameExecutors(device, [{ identity: person('Ben'), ...details }]);
+    const edited = async (...people: client.ExecutorInput[]) => {
+      const next = await client.nameExecutors(device, people, { before: { ...EMPTY_PLAN, executors: told } });
+      return next.told.map(({ contact, mail }) => ({ contact, mail }));
+    };
+    const carl = { identity: person('Carl'), ...details };
+    expect(await edited(carl)).toEqual([{ contact: '', mail: null }]);
+    expect(await edited({ ...carl, mail: 'carl@example.org' })).toEqual([{ contact: '', mail: 'carl@example.org' }]);
+    expect(await edited({ ...carl, identity: person('Ben', 'Berg') })).toEqual([details]);
+    expect(await edited({ ...carl, identity: person('Ben') }, carl)).toEqual([details, details]);
+  });
+
   it('rejects people who do not fit the list', async () => {
     const backupId = await leave('seed', ['Ben', 'Eva'], { together: 2 });
     await expect(preview(await enrol('own'), ['Ben'], [])).rejects.toThrow('left to nobody');
     await expect(preview(backupId, [], [])).rejects.toThrow('name someone');
     await expect(preview(backupId, [], ['Ida'])).rejects.toThrow('not an heir');
     await expect(preview(backupId, ['EVA'], [])).rejects.toThrow('already an heir');
-    await expect(preview(backupId, [], ['Ben', 'Eva'])).rejects.toThrow('last heir');
     await expect(preview(backupId, [], ['Ben'])).rejects.toThrow('claim together');
   });
 });

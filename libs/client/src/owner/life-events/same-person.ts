@@ -1,5 +1,11 @@
 /** Tells one person's items from the others on a device, which may be a spouse's or under a former name. */
-import { identityInputOf, isProtocolError, normalizeIdentity, type IdentityInput } from '@wardkeep/protocol/internal';
+import {
+  identityInputOf,
+  isProtocolError,
+  mayShareMeeting,
+  normalizeIdentity,
+  type IdentityInput,
+} from '@wardkeep/protocol/internal';
 import type { StoredBackup } from '../../core/index.js';
 
 /** The names of a stored backup, or of its overview. */
@@ -19,6 +25,10 @@ export function isSamePerson(a: Name, b: Name, now: number): boolean {
     throw error;
   }
 }
+
+/** Whether an edited entry may still mean the same heir: under another spelling or surname. A son may have his father's whole name. */
+export const mayBeSamePerson = (a: IdentityInput, b: IdentityInput, now: number): boolean =>
+  isSamePerson({ ...a, surname: b.surname }, b, now) || mayShareMeeting(a, b, now);
 
 /** Whether two items belong to one person, even halfway through a change of name. */
 export const haveSameOwner = (a: ItemNames, b: ItemNames, now: number): boolean =>

@@ -36,7 +36,7 @@ function WhoIsWho(props: {
     draft,
     onChange,
   } = props;
-  if (heirs.named.length === 0) return <Text>{t('match.anyHeir')}</Text>;
+  if (heirs.named.length === 0 && heirs.namesNobody !== true) return <Text>{t('match.anyHeir')}</Text>;
   const people = heirs.named.map(({ digest, identity }, at) => ({
     value: digest,
     label: readableName(identity) ?? t('match.namedUnknown', { number: at + 1 }),
@@ -49,6 +49,7 @@ function WhoIsWho(props: {
 
   return (
     <>
+      {people.length === 0 ? <Text>{t('match.noHeir')}</Text> : null}
       {personsOf(caseView).map(({ id, identity }) => (
         <NativeSelect
           key={id}

@@ -53,9 +53,9 @@ export function draftOfMatch(caseView: CaseView, before: Match | undefined): Mat
   return { seen: (before?.seen ?? []).map(paperOf), backups: Object.fromEntries(backups) as MatchDraft['backups'] };
 }
 
-/** If the backup names no executor, the claimant is matched. */
+/** If the backup admits anyone with the phrase, the claimant is matched. */
 function matchedPersons(caseView: CaseView, { heirs }: BackupToMatch, { persons }: BackupDraft) {
-  if (heirs.named.length === 0) return [{ personId: caseView.claimId, executorDigest: null }];
+  if (heirs.named.length === 0 && heirs.namesNobody !== true) return [{ personId: caseView.claimId, executorDigest: null }];
   return personsOf(caseView).flatMap(({ id }) => {
     const as = persons[id] ?? '';
     return as === '' ? [] : [{ personId: id, executorDigest: as === STAND_IN ? null : as }];
