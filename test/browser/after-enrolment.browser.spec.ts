@@ -89,11 +89,11 @@ it('says who still inherits while the renewal that removes him waits for a guard
   const backupId = await leaveItem(device, { owner, people, label: 'Savings', remembersName: true });
   page = await steps.importDeviceState(await steps.Person.with(browser), federation.at(1).url, device);
   await page.context().route(`${federation.at(3).url}${PUBLIC_API.stage.path}`, (route) => route.abort());
-  await steps.goToPath(page, `/backups/${backupId}/who`);
-  await press('Remove Ben Keller');
-  await page.getByRole('link', { name: 'Renew without an heir' }).click();
+  await steps.goToPath(page, `/backups/${backupId}/change`);
+  await press('Start');
   await steps.typeNote(page, 'a note');
   await steps.typeMemorable(page, MEMORABLE);
+  await page.getByRole('checkbox', { name: 'Ben Keller' }).uncheck();
   await steps.confirmRenewal(page);
   await sees('It is still left to Ben Keller.');
   await sees('before your changes take effect');

@@ -72,69 +72,58 @@ afterAll(async () => {
   await federation?.close();
 }, 30_000);
 
-it.each([
-  ['beneficiaries', 2, 1],
-  ['family', 2, 1],
-  ['who', 1, 0],
-])('refuses an empty list on the %s page, and offers a way for each item', async (path, renewals, deletions) => {
-  await steps.goToPath(page, `/backups/${savings}/${path}`);
-  await page.evaluate(() => sessionStorage.clear());
-  await page.reload();
-  await button('Remove Ben Keller').click();
-  expect(await button('Save changes').isDisabled()).toBe(true);
-  await expectText('An empty list shuts nobody out');
-  expect(await page.getByRole('link', { name: 'Renew without an heir' }).count()).toBe(renewals);
-  expect(await page.getByRole('link', { name: 'Delete the will' }).count()).toBe(deletions);
-  await reviewer.look(page, `last-heir-${path}`);
-});
-
-it('warns her when she puts herself in his place', async () => {
-  await steps.addPerson(page, { ...ANNA, surname: 'KELLER' });
-  await expectText('You have named yourself');
-  await button('Remove Anna KELLER').click();
-});
-
-it('leads to a renewal without him, and says where he is still named', async () => {
-  await page.getByRole('link', { name: 'Renew without an heir' }).click();
-  await reviewRenewal();
-  await expectText('Removed with immediate effect: Ben Keller.');
-  await expectText('They are still named in: Photos and Will.');
-  await reviewer.look(page, 'last-heir-renewal');
-});
-
-it('refuses “anyone” in his place in that renewal, and warns of her own name', async () => {
-  const anyone = page.getByRole('checkbox', { name: 'Anyone with the secret phrase' });
-  await anyone.check();
-  expect(await button('Protect it now').isDisabled()).toBe(true);
-  await expectText('would include the people you removed');
-  await anyone.uncheck();
-  await steps.addPerson(page, ANNA);
+it('gives a person who takes his entry none of his details, and warns her of her own name', async () => {
+  await steps.goToPath(page, `/backups/${savings}/who`);
+  const mail = page.getByLabel(/^Email/);
+  await button('Edit Ben Keller').click();
+  await page.getByText('Their contact details').click();
+  await mail.fill('ben@example.org');
+  await button('Use these details').click();
+  await button('Edit Ben Keller').click();
+  await page.getByText('Their contact details').click();
+  expect(await mail.inputValue()).toBe('ben@example.org');
+  await steps.typeIdentity(page, ANNA);
+  expect(await mail.inputValue()).toBe('');
+  await button('Use these details').click();
   await expectText('You have named yourself');
   await reviewer.look(page, 'own-heir');
-  await page.getByRole('checkbox', { name: 'Anna Keller' }).uncheck();
+  await button('Undo changes').click();
 });
 
-it('renews the backup, and leads from the will to its deletion', async () => {
-  expect(await steps.confirmRenewal(page)).toContain('Removed: Leaving it to someone');
-  await page.getByRole('heading', { name: 'Who gets this?' }).waitFor({ state: 'detached' });
-  await page.getByRole('heading', { name: 'Protecting your secret' }).waitFor({ state: 'detached' });
-  await steps.goToPath(page, `/backups/${will}/who`);
-  await button('Remove Ben Keller').click();
-  await page.getByRole('link', { name: 'Delete the will' }).click();
-  await steps.hold(page, 'Delete this backup');
-  await expectText('Deletion scheduled');
+it('refuses “anyone” in his place in a renewal', async () => {
+  await steps.goToPath(page, `/backups/${savings}/change`);
+  await button('Start').click();
+  await reviewRenewal();
+  await page.getByRole('checkbox', { name: 'Ben Keller' }).uncheck();
+  await expectText('They are still named in: Photos and Will.');
+  await page.getByRole('checkbox', { name: 'Anyone with the secret phrase' }).check();
+  expect(await button('Protect it now').isDisabled()).toBe(true);
+  await expectText('would include the people you removed');
+  await page.reload();
+});
+
+it('removes him from a backup and a will without their secrets', async () => {
+  for (const backupId of [savings, will]) {
+    await steps.goToPath(page, `/backups/${backupId}/who`);
+    await button('Remove Ben Keller').click();
+    await expectText('Removed with immediate effect: Ben Keller.');
+    await expectText('It could be a former heir.');
+    await reviewer.look(page, 'last-heir');
+    await steps.saveBeneficiaries(page);
+  }
+  await steps.goToPath(page, '/inheritance');
+  await page.getByRole('heading', { name: 'No heir' }).first().waitFor();
   await page.close();
 });
 
-it('shuts him out of the backup at once, and out of the will in a claim that he opens after 30 days', async () => {
+it('shuts him out at once, and also in a claim that he opens after 30 days', async () => {
   await time.pass(31 * DAY);
   const laterClaim = await claimAsBen();
   await time.pass(61 * DAY);
   for (const claim of [earlierClaim, laterClaim]) {
-    expect(await failureOf(open(claim, savings))).toBe('NotApprovedError NOT_APPROVED');
+    for (const backupId of [savings, will]) expect(await failureOf(open(claim, backupId))).toMatch(/^NotApprovedError/);
     expect(await failureOf(open(claim, photos))).toBe('ok');
   }
-  expect(await failureOf(open(laterClaim, will))).toBe('InputError BACKUP_NOT_FOUND');
 });
 
 it('found no overflow, axe violation or browser error', () => {

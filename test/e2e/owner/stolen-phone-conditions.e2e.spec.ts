@@ -99,8 +99,14 @@ describe('a recovered backup', () => {
     expect(namesOf(await client.fetchConditions(device, backupId))).toBe('Ben Cara? Thief?');
 
     const change = { backupId, ...(await leaveTo('Dora')) };
-    const { consent } = await client.previewPolicyChange(device, change);
-    await client.changePolicyChecked(device, { ...change, consent });
+    await expect(client.previewPolicyChange(device, change)).rejects.toMatchObject(UNCONFIRMED);
+    await expect(client.changePolicyChecked(device, change)).rejects.toMatchObject(UNCONFIRMED);
+    const add = [{ identity: { ...renewal.identity, givenNames: 'Gina' } }];
+    await expect(client.previewBeneficiaryChange(device, { backupId, add })).rejects.toMatchObject(UNCONFIRMED);
+    const inheritance = { phrase: null, policy: change.paths.inheritance };
+    const withOtherHeir = client.renew(device, { ...renewal, inheritance, plan: change.plan });
+    await expect(withOtherHeir).rejects.toMatchObject(UNCONFIRMED);
+    await client.changePolicy(device, change);
     expect(await findingsOn(device, backupId)).toEqual([]);
   });
 

@@ -76,7 +76,10 @@ export function heirsBackupLines(
     ...(heirs.bouncedAt === null
       ? []
       : [`email to the owner bounced, recorded on this node ${formatTime(heirs.bouncedAt)}`]),
-    heirs.namesNobody === true ? `the owner removed every heir; a stand-in ${standIn ? 'may' : 'may not'} claim` : numbers.length === 0 ? 'for anyone with the phrase'
+    heirs.namesNobody === true
+      ? `the owner removed every heir; a stand-in ${standIn ? 'may' : 'may not'} claim`
+      : numbers.length === 0
+        ? 'for anyone with the phrase'
         : `for ${numbers.join(', ')}; ${String(together)} must take part; a stand-in ${standIn ? 'may' : 'may not'} replace one`,
     ...namingLines(heirs.named),
     ...(change === undefined

@@ -52,6 +52,16 @@ describe('heirsTerms', () => {
     expect(read(termsOnDay(changed(strict, loose), 50))).toEqual(strictly);
   });
 
+  it('names nobody from the moment that the last heir is removed, and the next one only after 30 days', () => {
+    const [named, nobody] = [{ executors: [{ digest: NOTARY }] }, { executors: [], namesNobody: true as const }];
+    for (const day of [50, 100, 130])
+      expect(termsOnDay(changed(named, nobody), day)).toMatchObject({ asksNamed: true, named: [] });
+    for (const next of [named, { executors: [] }])
+      expect(termsOnDay(changed(nobody, next), 129)).toMatchObject({ asksNamed: true, named: [] });
+    expect(termsOnDay(changed(nobody, named), 130).named).toHaveLength(1);
+    expect(termsOnDay(changed(nobody, { executors: [] }), 130).asksNamed).toBe(false);
+  });
+
   it('names only executors common to all policies, until a change has waited 30 days', () => {
     const swapped = changed({ executors: [{ digest: NOTARY }] }, { executors: [{ digest: SPOUSE }] });
     expect(termsOnDay(swapped, 110)).toMatchObject({ asksNamed: true, named: [] });

@@ -52,6 +52,13 @@ describe('when an operator drafts a match of backups and heirs', () => {
     });
   });
 
+  it('matches nobody unasked if the owner has removed every heir', () => {
+    const view = { ...ONE, backups: [backup('will', 1, { named: [], namesNobody: true })] } as unknown as CaseView;
+    const draft = draftOfMatch(view, undefined);
+    expect(matchOf(view, tick(draft, 'will')).backups).toEqual([]);
+    expect(matchOf(view, tick(draft, 'will', { claim: STAND_IN })).backups).toMatchObject([{ backupId: 'will' }]);
+  });
+
   it('omits a ticked backup that names no participant, and matches the claimant if it names nobody', () => {
     const draft = draftOfMatch(ONE, undefined);
     expect(matchOf(ONE, tick(tick(draft, 'open'), 'will', { claim: '' })).backups).toMatchObject([

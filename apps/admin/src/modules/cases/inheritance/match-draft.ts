@@ -55,7 +55,8 @@ export function draftOfMatch(caseView: CaseView, before: Match | undefined): Mat
 
 /** If the backup admits anyone with the phrase, the claimant is matched. */
 function matchedPersons(caseView: CaseView, { heirs }: BackupToMatch, { persons }: BackupDraft) {
-  if (heirs.named.length === 0 && heirs.namesNobody !== true) return [{ personId: caseView.claimId, executorDigest: null }];
+  if (heirs.named.length === 0 && heirs.namesNobody !== true)
+    return [{ personId: caseView.claimId, executorDigest: null }];
   return personsOf(caseView).flatMap(({ id }) => {
     const as = persons[id] ?? '';
     return as === '' ? [] : [{ personId: id, executorDigest: as === STAND_IN ? null : as }];

@@ -189,6 +189,25 @@ describeOnBothEngines('mail to an owner about a claim', (databases) => {
     expect(her.text()).toMatch(/blocked your device.*call them today.*#\/pause\//s);
   });
 
+  it('tells nobody in the plan of a thief’s version once that is void, but still tells her', async () => {
+    await her.after(DAY);
+    const since = node.clock.now();
+    await her.after(DAY);
+    const informed = [{ name: 'Crook', contact: '', mail: 'crook@example.org', language: 'en' }];
+    const plan = { ...planFor('thief@example.org'), informed };
+    await node.enrol('ada', {}, { heirs: INHERITANCE_POLICY, plan, ...RENEWAL });
+    await her.after(40 * DAY);
+    const { claim } = await her.ada.approvedClaim();
+    const about = { claimId: claim.id, backupId: idOf(her.first), ownerKey: textOf(keyOf('ada')), since };
+    for (const index of node.quorum) await node.takeAs(index, 'dated-override', about);
+    await her.after();
+    expect(her.subjectsTo('thief@example.org')).not.toEqual([]);
+    await her.after(8 * DAY);
+    for (const index of node.quorum) await node.voteAs(index, claim.id, 'reject');
+    expect(await her.after()).not.toEqual([]);
+    expect(['thief@example.org', 'crook@example.org'].flatMap(her.subjectsTo)).toEqual([]);
+  });
+
   it('announces an override without a veto to her former address, once for all items, and again for an earlier date', async () => {
     const items = [her.first, await her.add('ada', 'a')];
     for (const item of items) await her.change(item, 2, 'thief@example.org');
