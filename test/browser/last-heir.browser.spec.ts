@@ -87,7 +87,7 @@ it('gives a person who takes his entry none of his details, and warns her of her
   await button('Use these details').click();
   await expectText('You have named yourself');
   await reviewer.look(page, 'own-heir');
-  await button('Undo changes').click();
+  await button('Discard changes').click();
 });
 
 it('refuses “anyone” in his place in a renewal', async () => {

@@ -54,11 +54,9 @@ export const LIFE_EVENT_SCRIPTS: Readonly<Record<string, Script>> = {
     on("Ada's item 1", the.removeBeneficiaries),
     on('Ada', the.die),
     inherit('Ada'),
-    wait(31),
-    inherit('Ada'),
     inherit('Ada', 'Finn'),
     concludeClaims,
-    opened([], [], [2]),
+    opened([], [2]),
   ),
   'heir-removed-while-items-wait': script(
     '2-of-3',
