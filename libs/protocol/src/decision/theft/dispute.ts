@@ -7,7 +7,7 @@ import { isVoid, madeAt, type OwnerAct, type PolicyAct, type SeenItem } from '..
 import { acceptedBy, enrolledPolicyId, isCovered, policiesInEffect } from '../owner/standing-policies.js';
 import type { VersionState } from '../owner/versions.js';
 import { choicesAfter, copiesOf, mixedPolicies } from './choice.js';
-import { clearedAt, covers, isStanding, isSuspect, voidFrom } from './overrides.js';
+import { clearedAt, isStanding, isSuspect, voidFrom } from './overrides.js';
 
 /**
  * When her choice settled a covered policy; null if none has. Whoever takes over a will has not shown that it is hers.
