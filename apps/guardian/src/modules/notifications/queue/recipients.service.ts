@@ -1,7 +1,9 @@
 import { Injectable } from '@nestjs/common';
 import { encodeBase64url, utf8 } from '@wardkeep/crypto/internal';
 import {
+  addSeconds,
   isReached,
+  LIMITS,
   replacesFrom,
   findOwnerMail,
   notifyingPolicies,
@@ -41,7 +43,9 @@ export interface Recipient {
 }
 
 /** A version as a claim sees it, or as its owner's records do. Only these say whether it has been replaced. */
-type PlannedVersion = Pick<ClaimedVersion, 'manifestId' | 'policies' | 'record'> & { readonly isCurrent?: boolean };
+type PlannedVersion = Pick<ClaimedVersion, 'manifestId' | 'policies' | 'record' | 'deletedAt'> & {
+  readonly isCurrent?: boolean;
+};
 
 interface Address {
   readonly mail: string;
@@ -64,6 +68,7 @@ export class RecipientsService {
 
   /**
    * Lists everyone with an address in these backups' plans, recently replaced ones included and void ones not, for `asked`.
+   * Closed versions stay for years, so after 30 days a replaced one names nobody, and a deleted one only its owner.
    *
    * @param asked - With `until`, plans that arrived after that time are left out.
    */
@@ -79,11 +84,14 @@ export class RecipientsService {
       ...[...items.values()].flatMap(({ record, versions: all }) => all.map((each) => ({ ...each, record }))),
     ];
     const found = new Map<string, Recipient>();
+    const isLongAgo = (at: number | null) =>
+      isReached(addSeconds(at, LIMITS.looserInheritanceSeconds), asked.opened_at);
     for (const row of rows) {
       const { backup_id: backupId } = row;
       const version = versions.find((each) => each.manifestId === row.manifest_id);
       if (version === undefined) continue;
-      const { record, policies, isCurrent: isInForce = true } = version;
+      const { record, policies, deletedAt, isCurrent: isInForce = true } = version;
+      if (!isInForce && isLongAgo(row.delete_at)) continue;
       const known = notifyingPolicies(record, policies, this.clock.now()).filter(
         (policy) => asked.until === undefined || isReached(replacesFrom(policy), asked.until),
       );
@@ -92,7 +100,7 @@ export class RecipientsService {
       for (const { id, isForOwnerOnly } of applying.toReversed()) {
         const plan = await this.plans.find(id);
         for (const { place, mail } of peopleIn(id, plan)) {
-          if (isForOwnerOnly === true && place.role !== 'owner') continue;
+          if ((isForOwnerOnly === true || isLongAgo(deletedAt)) && place.role !== 'owner') continue;
           const recipient = this.recipientOf(place.role, mail);
           const before = found.get(recipient) ?? { place, recipient, backupIds: [], executors: [], isCurrent: false };
           const digest = place.role === 'executors' ? plan?.executors[place.at]?.digest : undefined;

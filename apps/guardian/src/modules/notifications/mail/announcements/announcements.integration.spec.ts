@@ -4,6 +4,7 @@ import { OwnerChangeScanService } from './owner-change-scan.service.js';
 import { describeOnBothEngines } from '../../../../testing/databases.js';
 import { DAY } from '../../../../testing/heirs.fixture.js';
 import { idOf } from '../../../claims/status/owner-node.fixture.js';
+import { RecipientsService } from '../../queue/recipients.service.js';
 import { type OwnerMail, planFor, startOwnerMail } from '../owner-mail.fixture.js';
 
 describeOnBothEngines('announcements of what an owner key has changed', (databases) => {
@@ -50,6 +51,28 @@ describeOnBothEngines('announcements of what an owner key has changed', (databas
     await remove();
     expect(await her.after(DAY)).toEqual(subjects);
     expect(her.subjectsTo('thief@example.org')).toEqual([DELETED]);
+  });
+
+  it.each([
+    [30 * DAY - 1, [DELETED]],
+    [30 * DAY, []],
+  ])('sends the address of a version that was replaced %i ms ago %j', async (ms, subjects) => {
+    await node.enrol('ada', {}, { ...version(2), plan: planFor('new@example.org') });
+    await her.after();
+    node.clock.time += ms;
+    await remove();
+    expect(await her.after(DAY)).toEqual(subjects);
+  });
+
+  it('lists only the owner of an item that was deleted 30 days ago, and no heir', async () => {
+    await remove();
+    const rows = await node.backups.listLive(node.db, idOf(her.first));
+    const rolesAfter = async (ms: number) => {
+      const asked = { kind: 'inheritance', opened_at: node.clock.now() + ms } as const;
+      return (await node.get(RecipientsService).list(asked, rows)).map(({ place }) => place.role);
+    };
+    expect(await rolesAfter(30 * DAY - 1)).toContain('executors');
+    expect(await rolesAfter(30 * DAY)).toEqual(['owner']);
   });
 
   it('announces a looser condition, but not a stricter one', async () => {
