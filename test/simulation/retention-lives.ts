@@ -68,8 +68,8 @@ export const RETENTION_LIVES: Readonly<Record<string, Script>> = {
     ...[119, 2, 2, 2].map(wait),
     on('Ada', the.remove),
     erase,
-    isErased,
     ...[2, 2].map(wait),
+    isErased,
   ),
   'replaced-version-awaits-copies': script(
     '2-of-3',

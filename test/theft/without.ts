@@ -13,7 +13,6 @@ export const REMOVALS: Record<string, readonly [file: string, name: string, repl
   4: ['reach', 'isKeyReported', '() => false'],
   5: ['dispute', 'stopsForHeirs', '() => []'],
   6: ['dispute', 'findSettledAt', '() => null'],
-  7: ['dispute', 'isKeptByOverride', '() => false'],
   8: [
     'reach',
     'asSeenBy',

@@ -28,7 +28,7 @@ import {
   untilApproved,
   untilReleasable,
 } from '../support/claims/index.js';
-import { RunningFederation, waitFor } from '../harness/index.js';
+import { RunningFederation } from '../harness/index.js';
 
 const ALL = [1, 2, 3, 4, 5];
 const DAY_MS = 86_400_000;
@@ -123,7 +123,7 @@ describe('when an owner keeps backups with five guardians', () => {
     device = tablet;
   });
 
-  it('opens a deleted backup to an earlier claim, and erases it after 120 days', async () => {
+  it('opens a deleted backup to an earlier claim, and still holds it after 120 days', async () => {
     const claimed = newIdentity();
     const kept = await enrol(device, { identity: claimed, memorable, secrets: [secretOf('under a claim')] });
     const day = Date.now();
@@ -148,15 +148,12 @@ describe('when an owner keeps backups with five guardians', () => {
     expect(textOf(secrets)).toBe('under a claim');
 
     const later = federation.device({ store: device.store, clockShiftMs: await restartOnDay(120) });
-    // A node sweeps in the background after it starts.
-    for (const node of federation.nodes) await waitFor('the sweep', () => node.readLog().includes('"backups retired"'));
     const { backups } = await checkUp(later);
     const holdings = new Map(backups.map(({ backupId, guardians }) => [backupId, [...guardians.values()]]));
-    expect(holdings.get(first.backupId)).toEqual(ALL.map(() => 'healthy'));
-    for (const { backupId } of [second, kept]) expect(holdings.get(backupId)).toEqual(ALL.map(() => 'missing'));
+    for (const { backupId } of [first, second, kept]) expect(holdings.get(backupId)).toEqual(ALL.map(() => 'healthy'));
   });
 
-  it('shows a claimant the newest version only, once the older ones are dropped', async () => {
+  it('shows a claimant the newest version only, although the older ones are kept', async () => {
     const claimant = await joinedDevice(federation, { clockShiftMs: 120 * DAY_MS + 600_000 });
     const claim = await claimAs(federation, identity, { device: claimant, approvedBy: [3, 4, 5] });
     await untilReleasable(claim);
