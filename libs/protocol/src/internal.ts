@@ -107,6 +107,7 @@ export * from './decision/theft/overrides.js';
 export * from './decision/theft/reach.js';
 export * from './decision/votes/certificate.js';
 export * from './decision/votes/claim-rules.js';
+export * from './decision/votes/corrections.js';
 export * from './decision/votes/cutoff.js';
 export * from './decision/votes/veto.js';
 export * from './decision/votes/vote.js';

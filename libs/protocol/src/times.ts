@@ -23,11 +23,11 @@ export function latest(...times: OptionalTime[]): number | null {
   return found;
 }
 
-/** The end of a period; null if the period has not started. */
+/** The end of a period; null if the period has not started. It stays a valid time however far ahead a signer put the start. */
 export function addSeconds(start: number, seconds: number): number;
 export function addSeconds(start: OptionalTime, seconds: number): number | null;
 export function addSeconds(start: OptionalTime, seconds: number): number | null {
-  return typeof start === 'number' ? start + seconds * 1000 : null;
+  return typeof start === 'number' ? Math.min(start + seconds * 1000, Number.MAX_SAFE_INTEGER) : null;
 }
 
 /** Whether a time exists and is not after `now`. */

@@ -145,6 +145,7 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   MRZ_MALFORMED:
     'Copy the whole line into one field, with every < and no spaces, and leave the other empty. Or type the names as printed above it. For a backup that was enrolled with a space in this line, leave the space out.',
   DEATH_BEFORE_MEETING: 'Check the date. Reject the claim, or record a namesake with `wardkeep case other-person`.',
+  DEATH_DATE_INVALID: 'Nothing was signed. Copy --date-of-death from the proof of death.',
   DEATH_NOT_STATED:
     'For an inheritance claim, state how you verified the death with --deceased-file, --date-of-death, --death-check and --independent.',
   SECRET_BROKEN: 'Nothing was saved. Correct the file, or pass --kind note if it is right as it is.',

@@ -97,7 +97,7 @@ export function defineHeirsCommands(group: Command, session: Session): void {
     usage: 'confirm-death <claim>',
     args: [CLAIM_ARGUMENT],
     summary: 'record that you have verified the death from more than a copy since your approval',
-    help: 'If the person or the date of death differs from your approval, reject the claim instead.',
+    help: 'If the person differs from your approval, reject the claim instead. To correct the date of death, run case approve again.',
     options: {
       ...DIR_OPTION,
       '--death-check <check>': `how you verified the death: ${FULL_DEATH_CHECKS.join(', ')}`,

@@ -35,7 +35,8 @@ export function formatDuration(seconds: number): string {
 
 /** Formats milliseconds since 1970 in the local time zone. */
 export function formatTime(ms: number): string {
-  return new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'long' }).format(ms);
+  // Anyone can sign a time beyond the last that a `Date` holds, and formatting it would throw.
+  return new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'long' }).format(Math.min(ms, 8.64e15));
 }
 
 /** Formats a `YYYY-MM-DD` date, alike in every time zone. */

@@ -52,6 +52,7 @@ export const COVERED = {
     'revokeOverride',
     'confirmName',
     'confirmDeath',
+    'correctDateOfDeath',
     'otherPerson',
     'hold',
     'pause',

@@ -80,6 +80,7 @@ export async function decideCases(guardians: Guardians): Promise<void> {
   expect((await ada.read(`/cases/${heirs}`)).contradictions).toMatchObject([{ claimId, finding: 'impostor' }]);
   await ada.act('confirmName', { identity: maiden, proof: 'civil-record' }, { params: [heirs] });
   await ada.act('confirmDeath', { check: 'original', independent: true }, { params: [heirs] });
+  await ada.act('correctDateOfDeath', { date: new Date().toISOString().slice(0, 10) }, { params: [heirs] });
   await ada.act('hold', { reason: 'a second will' }, { params: [heirs] });
   expect((await ada.read(`/cases/${heirs}`)).heirs).toMatchObject({
     names: [{ isSearched: true }, { isSearched: false, confirmedBy: [expect.any(Number)] }],

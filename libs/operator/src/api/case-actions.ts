@@ -190,3 +190,7 @@ export const practiceRequest = z.strictObject({ identity: typedIdentity });
 export type PracticeRequest = z.infer<typeof practiceRequest>;
 export const practiceResponse = z.object({ claimId: idText, words: z.array(z.string()) });
 export type PracticeResponse = ReadonlyView<z.infer<typeof practiceResponse>>;
+
+/** POST /admin/v1/cases/:claimId/date-of-death: corrects the date in this guardian's approval. */
+export const dateOfDeathRequest = z.strictObject({ date: z.iso.date() });
+export type DateOfDeathRequest = z.infer<typeof dateOfDeathRequest>;

@@ -4,6 +4,9 @@ import { compareTimes, indexField, type ReadonlyView, timestampField } from '@wa
 import { KEY_QUESTIONS } from '../cases/case-task.js';
 import { idText } from './id-text.js';
 
+/** Unlike a signed time, a stored date of death can be before 1970. */
+const dayOfDeath = z.int();
+
 const signed = z.object({ guardian: indexField, name: z.string(), since: timestampField.nullable() });
 
 /** The key and items that this guardian's signature would cover; null if it cannot sign. */
@@ -79,7 +82,7 @@ export const keyQuestion = z.object({
   /** Those that this guardian has yet to sign for come first. */
   backupIds: z.array(idText),
   /** The date of the report, or the start of the day of death. */
-  since: timestampField.nullable(),
+  since: dayOfDeath.nullable(),
   /** The claim that holds the report; null for a late change. */
   claimId: idText.nullable(),
   /** Whether guardians are advised to sign the report's date for these heirs. */
@@ -127,7 +130,7 @@ export const keyHistory = z.object({
   /** Inheritance claims only: the day of death in this guardian's approval. */
   diedOn: z.string().nullable(),
   /** Inheritance claims only: the earliest date, unless one is adopted. */
-  earliestSince: timestampField.nullable(),
+  earliestSince: dayOfDeath.nullable(),
   /** This node's time, which a date must not exceed. */
   now: timestampField,
 });

@@ -137,7 +137,7 @@ const voteView = decision.extend({
   death: z.object({ names: z.array(z.string()), date: z.string(), check: z.enum(DEATH_CHECKS) }).nullable(),
   reason: voteReason.nullable(),
   knownAt: timestampField,
-  /** Whether it counts: an approval whose signer also rejected does not. */
+  /** Whether it counts: an approval that its signer has corrected or taken back does not. */
   counts: z.boolean(),
   /** The exact envelope, so that the browser can verify the signature too. */
   text: z.string(),

@@ -14,7 +14,7 @@ import { recoveryVersionState } from './recovery-version.js';
 import { findRenaming } from './renaming.js';
 import { enoughApprovalsAt, type BackupState } from './status/backup-state.js';
 import { keysInstalledBy, overrideFor, type Target, type Viewpoint } from './target.js';
-import { findLastDay, withExclusionAsVeto, withLatePoliciesPending } from './theft/after-death.js';
+import { findCorrection, findLastDay, withExclusionAsVeto, withLatePoliciesPending } from './theft/after-death.js';
 import {
   findDisputeEnd,
   findUnblockedAt,
@@ -131,8 +131,10 @@ function deriveClaimedVersion(
   const supersession = findSupersession(subject, history);
   const released = supersession === null ? isReleasedTo(history, version) : isAnyVersionReleasedTo(history, item);
   const unblockedAt = released || supersession !== null ? null : findUnblockedAt(item.record);
-  const waitsFrom = latest(earliestWaitStart(subject, history), unblockedAt);
-  const asked = { item, version: withBindingPolicies(subject, history), on, path, released, waitsFrom };
+  const correction = supersession === null ? findCorrection(item.record, history.claim) : null;
+  const waitsFrom = latest(earliestWaitStart(subject, history), unblockedAt, correction?.at);
+  const uncorrected = correction && withBindingPolicies(subject, { ...history, lastDay: correction.formerDay });
+  const asked = { item, version: withBindingPolicies(subject, history), on, path, released, waitsFrom, uncorrected };
   const opposed = withDisputeAsVeto(subject, history.claim, viewpoint.now);
   const { target, claim } = withExclusionAsVeto(asked, opposed, viewpoint.membership);
   const { isForHeirs } = claimRules(claim.kind);

@@ -36,8 +36,11 @@ export function heirsVersionState(
   const { claimId, ballots, openedAt, heirs } = claim;
   const { membership, self, now } = viewpoint;
   const { backupId } = item.record;
-  const terms = termsForHeirs(target, openedAt, membership);
-  if (terms === null || heirs === undefined) return null;
+  const asked = termsForHeirs(target, openedAt, membership);
+  if (asked === null || heirs === undefined) return null;
+  const former = target.uncorrected && termsForHeirs({ ...target, version: target.uncorrected }, openedAt, membership);
+  const { waitingSeconds, notBefore, silenceSeconds } = strictest(asked, former ?? asked);
+  const terms = { ...asked, waitingSeconds, notBefore, silenceSeconds };
   const joinedAt = findJoinedAt(membership, self);
   const extended = extendedUntil(item.record);
   const extension = extended !== null && { extendedUntil: extended };

@@ -28,6 +28,8 @@ export interface Target {
   readonly released: boolean;
   /** The earliest start of its waiting period, from `earliestWaitStart`. */
   readonly waitsFrom: number | null;
+  /** The version as it bound heirs before guardians corrected the date of death; null if that changed nothing. */
+  readonly uncorrected: VersionState | null;
 }
 
 /** When the permissions that a claim needs for an item take effect: of the keys that vetoed, or else of the key in force. */

@@ -63,6 +63,9 @@ function writeBytes(language: string, bytes: number, round = Math.round): string
   return `${new Intl.NumberFormat(language).format(tenths)} ${units[power] ?? 'B'}`;
 }
 
+/** Anyone can sign a time beyond the last that a `Date` holds, and formatting it would throw. */
+const inCalendar = (ms: number): number => Math.min(ms, 8.64e15);
+
 export function useFormat(): Format {
   const language = useTranslation().i18n.language;
   const time = new Intl.DateTimeFormat(language, { dateStyle: 'medium', timeStyle: 'short' });
@@ -76,9 +79,9 @@ export function useFormat(): Format {
   });
   const list = new Intl.ListFormat(language);
   return {
-    time: (ms) => time.format(ms),
-    date: (ms) => date.format(ms),
-    moment: (ms) => moment.format(ms),
+    time: (ms) => time.format(inCalendar(ms)),
+    date: (ms) => date.format(inCalendar(ms)),
+    moment: (ms) => moment.format(inCalendar(ms)),
     duration: (ms) => writeDuration(ms, language),
     relative: (ms, now) => writeRelative(ms - now, language),
     bytes: (bytes) => writeBytes(language, bytes),

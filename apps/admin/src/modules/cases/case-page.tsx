@@ -9,7 +9,7 @@ import { type CaseScreen, isQuestion, keyScreen, keysOf, openFlows, taskFlows } 
 import { isUnderWay } from './case-state.js';
 import { CaseDetails, CaseOverview, InboxLink } from './case-views.js';
 import { AdmitFlow } from './flows/admit-flow.js';
-import { ConfirmDeathFlow, ConfirmNameFlow } from './flows/confirm-flows.js';
+import { ConfirmDeathFlow, ConfirmNameFlow, CorrectDateFlow } from './flows/confirm-flows.js';
 import { MatchFlow } from './flows/match-flow.js';
 import { ObjectionFlow, PauseFlow } from './flows/objection-flows.js';
 import { OverrideFlow } from './flows/override-flow.js';
@@ -32,6 +32,7 @@ const FLOWS: Readonly<Partial<Record<CaseScreen, typeof VoteFlow>>> = {
   match: MatchFlow,
   'confirm-name': ConfirmNameFlow,
   'confirm-death': ConfirmDeathFlow,
+  'correct-date': CorrectDateFlow,
 };
 
 function Flow({

@@ -16,6 +16,7 @@ export type CaseScreen =
   | 'match'
   | 'confirm-name'
   | 'confirm-death'
+  | 'correct-date'
   | `${'override' | 'unlock' | 'will-match' | 'will-override' | 'key' | 'revoke' | 'question'}.${string}`;
 
 export const linkTo = (screen: CaseScreen, step = 1): { readonly search: string } => ({
@@ -42,6 +43,7 @@ function approverFlows(caseView: CaseView, self: number | null): CaseScreen[] {
     ...when(mayMatch && caseView.backups.length > 0, 'match'),
     ...when(omitsName, 'confirm-name'),
     ...when(sawOnlyCopy, 'confirm-death'),
+    ...when(deathStatedBy(self, caseView) !== null, 'correct-date'),
     ...caseView.backups
       .filter(isInReach)
       .flatMap(({ manifestId, status, toOverride }) =>

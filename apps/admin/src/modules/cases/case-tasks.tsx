@@ -50,7 +50,7 @@ export function CaseActions({ caseView }: { readonly caseView: CaseView }): Reac
   const { t } = useTranslation();
   return (
     <>
-      {(['vote', 'match', 'confirm-name', 'confirm-death'] as const).map((screen) => (
+      {(['vote', 'match', 'confirm-name', 'confirm-death', 'correct-date'] as const).map((screen) => (
         <ScreenLink key={screen} to={screen} label={t(`screens.${screen}`)} />
       ))}
       <ScreenLink to="pause" label={t('objection.pause')} />

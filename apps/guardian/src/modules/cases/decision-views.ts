@@ -1,5 +1,6 @@
 import type { CaseView } from '@wardkeep/operator';
 import {
+  correctedApproval,
   type ClaimStatus,
   isFinalClaimStatus,
   type Membership,
@@ -38,8 +39,8 @@ export function decisionOf(snapshot: ClaimSnapshot, index: number | undefined): 
 export function voteViews({ claim, facts, ballot, ballots, membership }: ClaimSnapshot): CaseView['votes'] {
   const counted = new Set(
     [ballot, ballots.at(-1) ?? ballot].flatMap((each) => [
-      ...each.votes.flatMap(({ vote }) => (vote.decision === 'reject' ? [vote] : [])),
-      ...tallyBallot(each, claim.claim_id).approvals.values(),
+      ...each.votes.flatMap(({ vote }) => (vote.decision === 'reject' ? [vote.statement.id] : [])),
+      ...[...tallyBallot(each, claim.claim_id).approvals.values()].map((vote) => correctedApproval(vote, ballots).id),
     ]),
   );
   return facts.votes.map(({ vote, knownAt }) => {
@@ -56,7 +57,7 @@ export function voteViews({ claim, facts, ballot, ballots, membership }: ClaimSn
       issuedAt,
       knownAt,
     };
-    return { ...view, counts: counted.has(vote), text };
+    return { ...view, counts: counted.has(id), text };
   });
 }
 

@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { equalBytes } from '@wardkeep/crypto/internal';
 import type { KeyAct, KeyHistory } from '@wardkeep/operator';
 import {
+  correctedApproval,
   type Body,
   copiesOf,
   currentSignatures,
@@ -51,7 +52,8 @@ export class KeyHistoryService {
   async get(claimId: string, ownerKey: string): Promise<KeyHistory> {
     const snapshot = await this.claimStatus.get(this.db, claimId);
     const self = this.federation.findSelf(snapshot.membership.current);
-    const death = self === null ? undefined : findApproval(snapshot, self.index)?.statement.body.death;
+    const approval = self === null ? undefined : findApproval(snapshot, self.index);
+    const death = approval && correctedApproval(approval, snapshot.ballots).body.death;
     const isApproved = snapshot.state.approvedAt !== null;
     return {
       acts: await this.describeActs(snapshot, ownerKey),

@@ -2,6 +2,7 @@ import { Body, Controller, Param } from '@nestjs/common';
 import {
   ADMIN_API,
   type CaseView,
+  type DateOfDeathRequest,
   type DeathConfirmationRequest,
   type NameConfirmationRequest,
   type OtherPersonRequest,
@@ -10,6 +11,7 @@ import {
 import type { StatementId } from '@wardkeep/protocol/internal';
 import { Operator, type OperatorCaller, Route } from '../../platform/http/index.js';
 import { VoteService } from '../claims/voting/vote.service.js';
+import { DateOfDeathService } from '../inheritance/date-of-death.service.js';
 import { DeathConfirmationService } from '../inheritance/death-confirmation.service.js';
 import { NameConfirmationService } from '../inheritance/name-confirmation.service.js';
 import { CaseNotesService } from './case-notes.service.js';
@@ -24,6 +26,7 @@ export class VotesController {
     private readonly notes: CaseNotesService,
     private readonly names: NameConfirmationService,
     private readonly deaths: DeathConfirmationService,
+    private readonly dates: DateOfDeathService,
     private readonly findings: OtherPersonService,
   ) {}
 
@@ -34,6 +37,22 @@ export class VotesController {
     @Operator() operator: OperatorCaller,
   ): Promise<CaseView> {
     await this.votes.vote(claimId, body, operator, await this.notes.prepareCorrections(claimId, body, operator));
+    const view = await this.cases.get(claimId);
+    if (body.decision !== 'approve' || body.death === undefined || view.ownDecision !== 'approve') return view;
+    // A repeated approval signs nothing, so another date in it would be lost.
+    const { date } = body.death;
+    return view.votes.every(({ death }) => death === null || death.date === date)
+      ? view
+      : this.correctDateOfDeath(claimId, { date }, operator);
+  }
+
+  @Route(ADMIN_API.correctDateOfDeath)
+  async correctDateOfDeath(
+    @Param('claimId') claimId: StatementId,
+    @Body() { date }: DateOfDeathRequest,
+    @Operator() operator: OperatorCaller,
+  ): Promise<CaseView> {
+    await this.dates.correct(claimId, date, operator);
     return this.cases.get(claimId);
   }
 

@@ -36,6 +36,8 @@ export const claimProblem = defineProblems({
   DEATH_KNOWN: 409,
   /** An approval of an inheritance claim must state how the death was verified. */
   DEATH_NOT_STATED: 422,
+  /** The date of death is not after the birth, or is after today. */
+  DEATH_DATE_INVALID: 422,
   /** No guardian has verified the death by more than a copy of the certificate. */
   DEATH_UNCHECKED: 403,
   /** The waiting time is not over. */

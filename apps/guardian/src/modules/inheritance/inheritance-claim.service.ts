@@ -34,6 +34,7 @@ import { StatementService } from '../statements/statement.service.js';
 import { INHERITANCE_STATEMENT_TYPES, inheritanceFactsOf, laterChecksOf, nameFactsOf } from './inheritance-facts.js';
 import { InheritanceIdentityService } from './inheritance-identity.service.js';
 import { OwnerNotificationRepository } from './owner-notification.repository.js';
+import { DateOfDeathService } from './date-of-death.service.js';
 import { MeetingService } from './meeting.service.js';
 
 /** The kind of claim that heirs open after an owner's death (docs/protocol/inheritance.md). */
@@ -68,6 +69,7 @@ export class InheritanceClaimService implements ClaimKindDefinition {
     private readonly claims: ClaimRepository,
     private readonly clock: Clock,
     private readonly meetings: MeetingService,
+    private readonly dates: DateOfDeathService,
   ) {
     kinds.register(this);
   }
@@ -79,7 +81,7 @@ export class InheritanceClaimService implements ClaimKindDefinition {
         'an approval of an inheritance claim must state how the death was verified',
       );
     const proof = await this.people.deathProofOf(claim, death);
-    await this.meetings.requireNotMetAfter(claim, proof.date);
+    await this.dates.requirePossible(claim, proof.date);
     return { death: proof };
   }
 

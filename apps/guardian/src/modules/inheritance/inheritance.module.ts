@@ -3,6 +3,7 @@ import { BackupsModule } from '../backups/backups.module.js';
 import { ClaimsModule } from '../claims/claims.module.js';
 import { BounceService } from './bounce.service.js';
 import { CertifiedHandler } from './certified.handler.js';
+import { DateOfDeathService } from './date-of-death.service.js';
 import { DeathConfirmationHandler } from './death-confirmation.handler.js';
 import { DeathConfirmationService } from './death-confirmation.service.js';
 import { DeathNoticeRetentionService } from './death-notices/death-notice-retention.service.js';
@@ -26,6 +27,7 @@ import { OtherPersonHandler } from './other-person.handler.js';
 
 const EXPORTED = [
   BounceService,
+  DateOfDeathService,
   DeathConfirmationService,
   DeathNoticeRepository,
   DeathNoticeService,

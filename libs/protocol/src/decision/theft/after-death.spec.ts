@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { DAY, Story, willFor, type Claim } from '../story.fixture.js';
+import { DAY, Story, willFor, type Claim, type Unsigned } from '../story.fixture.js';
 import { day, divorced, heir } from './theft.fixture.js';
 
 const HOUR = DAY / 24;
@@ -45,5 +45,57 @@ describe('a policy from after the certified day of death', () => {
     expect(
       [withDates(21, 21, 70), withDates(21, 70, 70), withDates(21, 70, 70, 70)].map((each) => each.outlook().a1),
     ).toEqual([UNNAMED, UNNAMED, 110]);
+  });
+});
+
+describe('a corrected date of death', () => {
+  /** Guardian 1 gives a date before all her changes, and the others the true one. It is day 80. */
+  function mistyped(story: Story, guardians = [1, 2, 3]): Claim {
+    story.diedAt = day(79);
+    story.now = day(80);
+    const claim = story.claim('inheritance').approve(guardians);
+    Object.assign(claim.votes[0]!.vote.statement.body.death!, { date: '1940-03-05' });
+    return claim.match(guardians, undefined, 'cara').warn();
+  }
+  function correct(claim: Claim, date = dateOf(79), guardian = 1): Claim {
+    const replaces = claim.votes.findLast(({ vote }) => vote.guardian === 1)!.vote.statement.id;
+    const body = { issuedAt: claim.story.now, replaces, death: { check: 'register', date } };
+    const { vote } = claim.votes[guardian - 1]!;
+    const statement: Unsigned = { id: `vote ${claim.votes.length}`, by: vote.by, body };
+    claim.votes.push({ vote: { ...vote, statement }, knownAt: claim.story.now });
+    return claim.settle();
+  }
+  const waiting = (days: number, ...heirs: string[]) =>
+    willFor('', { waitingSeconds: days * 86_400, executors: heirs.map((digest) => ({ digest })) });
+
+  it('lets in the heir whom the wrong date kept out, after a whole period', () => {
+    const claim = mistyped(divorced());
+    expect(claim.outlook().a1).toBe(UNNAMED);
+    claim.story.wait(100);
+    expect(correct(claim).warn().outlook().a1).toBe(210);
+  });
+
+  it('restarts the wait of an item whose policies it frees, and never shortens it', () => {
+    const story = new Story().enrol('a', 'phone', waiting(100, 'cara')).wait(10).change('a', waiting(7, 'cara'));
+    const claim = mistyped(story);
+    expect(claim.outlook().a1).toBe(180);
+    story.wait(20);
+    expect(correct(claim).outlook().a1).toBe(200);
+    story.wait(1);
+    expect(correct(claim, dateOf(78)).outlook().a1).toBe(201);
+  });
+
+  it('moves neither the approval nor a wait if q others give the date already', () => {
+    const claim = mistyped(divorced(), [1, 2, 3, 4]);
+    claim.story.wait(20);
+    expect(correct(claim).outlook().a1).toBe(110);
+    expect(correct(claim, '1940-03-05').outlook().a1).toBe(110);
+    expect(claim.derive().state.approvedAt).toBe(day(80));
+  });
+
+  it('counts only for its own signer, and gives one guardian no second voice', () => {
+    expect(correct(mistyped(divorced()), dateOf(79), 2).outlook().a1).toBe(UNNAMED);
+    const claim = changedAfter(48, both).claim('inheritance').approve().match(undefined, undefined, 'thief').warn();
+    expect(correct(correct(correct(claim))).outlook().a1).toBe(UNNAMED);
   });
 });

@@ -7,23 +7,55 @@ import type { ClaimRecord, SeenItem } from '../owner/records.js';
 import { acceptedBy } from '../owner/standing-policies.js';
 import type { VersionState } from '../owner/versions.js';
 import type { Target } from '../target.js';
-import { tallyBallot } from '../votes/vote.js';
+import { correctionsOf } from '../votes/corrections.js';
+import { tallyBallot, type KnownVote } from '../votes/vote.js';
 
-/** For each config, the days of death that its approvers give. */
-const certifiedDays = ({ ballots, claimId }: Pick<ClaimRecord, 'ballots' | 'claimId'>) =>
+type Votes = Pick<ClaimRecord, 'ballots' | 'claimId'>;
+
+const dayOf = ({ vote }: KnownVote): number[] => {
+  const { death } = vote.statement.body;
+  return death === undefined ? [] : [Date.parse(death.date)];
+};
+
+/** For each config, the days of death that its approvers give. `pick` chooses among a guardian's days, if she has corrected hers. */
+const certifiedDays = ({ ballots, claimId }: Votes, pick = (days: number[]) => days.slice(-1)) =>
   ballots.map((ballot) => {
-    const deaths = [...tallyBallot(ballot, claimId).approvals.values()].flatMap(
-      ({ statement }) => statement.body.death ?? [],
-    );
-    return { size: ballot.config.size, days: deaths.map(({ date }) => Date.parse(date)) };
+    const approvals = [...tallyBallot(ballot, claimId).approvals.values()];
+    const days = approvals.flatMap((approval) => pick(correctionsOf(approval, ballots).flatMap(dayOf)));
+    return { size: ballot.config.size, days };
   });
 
 /**
- * The start, in UTC, of the last day on which q approvers say that she lived; null in a recovery. One corrupt guardian cannot
+ * The start, in UTC, of the last day on which q approvers say that she lived, negative before 1970; null in a recovery. One corrupt guardian cannot
  * move it later for a thief, and q honest ones outvote a date that is too early.
  */
-export const findLastDay = (claim: Pick<ClaimRecord, 'ballots' | 'claimId'>): number | null =>
-  latest(...certifiedDays(claim).map(({ size, days }) => size.highestWithApprovalQuorum(days)));
+export const findLastDay = (claim: Votes, pick?: (days: number[]) => number[]): number | null =>
+  latest(...certifiedDays(claim, pick).map(({ size, days }) => size.highestWithApprovalQuorum(days)));
+
+const policiesAfter = (item: SeenItem, lastDay: number | null) =>
+  lastDay === null ? [] : item.policies.filter((act) => acceptedBy(item, act) >= lastDay + DAY_ENDS_AFTER_MS);
+
+/**
+ * A corrected date can put a policy back into her lifetime. That decides who is named, but is a loosening: the item's wait
+ * starts again, and stays as long as under the earlier date (promises 1 and 2).
+ *
+ * @returns when guardians last corrected a date, and the day of death without their corrections; null if no policy is affected
+ */
+export function findCorrection(
+  item: SeenItem,
+  claim: Votes,
+): { readonly at: number; readonly formerDay: number | null } | null {
+  const corrections = claim.ballots
+    .flatMap(({ votes }) => votes)
+    .filter(({ vote }) => vote.statement.body.replaces !== undefined);
+  if (corrections.length === 0) return null;
+  const formerDay = findLastDay(claim, (days) => days.toSorted((a, b) => a - b).slice(0, 1));
+  if (policiesAfter(item, formerDay).length === policiesAfter(item, findLastDay(claim)).length) return null;
+  // A vouch in a later epoch is no new correction.
+  const firstKnownAt = ({ vote }: KnownVote) =>
+    earliest(...corrections.filter((each) => each.vote === vote).map(({ knownAt }) => knownAt));
+  return { at: latest(0, ...corrections.map(firstKnownAt)), formerDay };
+}
 
 /**
  * A policy from after the day of her death stays pending for good: it adds conditions, but ends none and names no heir
@@ -31,7 +63,7 @@ export const findLastDay = (claim: Pick<ClaimRecord, 'ballots' | 'claimId'>): nu
  */
 export function withLatePoliciesPending(item: SeenItem, version: VersionState, lastDay: number | null): VersionState {
   if (lastDay === null) return version;
-  const late = item.policies.filter((act) => acceptedBy(item, act) >= lastDay + DAY_ENDS_AFTER_MS);
+  const late = policiesAfter(item, lastDay);
   const policies = version.policies.map((policy) =>
     late.some(({ id }) => id === policy.id) ? { ...policy, isSuspect: true, replacesEarlier: false } : policy,
   );

@@ -39,7 +39,7 @@ export function overrideDate(
   const stolenAt = earliest(...overridesOfKey.map(({ since }) => since));
   const diedAt = death && Date.parse(death.date);
   const since = asked ?? diedAt;
-  if (since === undefined)
+  if (since === undefined || since < 0)
     return rejection('SINCE_INVALID', 'give the date from which someone else could have used the key');
   if (since > now) return rejection('SINCE_INVALID', 'the date of the compromise must not be in the future');
   if (diedAt !== undefined && since < earliest(diedAt - EARLIEST_ZONE_MS, stolenAt))

@@ -45,7 +45,7 @@ export function parseDateOfBirth(text: string, now: number | null): DateOfBirth 
       `dateOfBirth must be in the Gregorian calendar, from ${EARLIEST_BIRTH} on`,
     );
   }
-  if (now !== null && first > latestBirth(now)) {
+  if (now !== null && first > today(now)) {
     throw new ProtocolError(
       'IDENTITY_DATE_FUTURE',
       'dateOfBirth must be in the Gregorian calendar, and not in the future',
@@ -54,9 +54,19 @@ export function parseDateOfBirth(text: string, now: number | null): DateOfBirth 
   return date as DateOfBirth;
 }
 
+/**
+ * Whether someone can have died on a day: after one of the claimed dates of birth, and not later than today in every time zone.
+ * Nobody enrols on the day of her birth, so that date is a slip too.
+ *
+ * @param date - `YYYY-MM-DD`
+ * @param births - as typed, with `XX` for unknown parts
+ */
+export const isPossibleDeath = (date: string, births: readonly string[], now: number): boolean =>
+  date <= today(now) && births.some((birth) => date > plainDate(birth).replace(/XX/gi, '01'));
+
 const known = (part: string, instead: string): string => (part === 'XX' ? instead : part);
 
-function latestBirth(now: number): string {
+function today(now: number): string {
   return new Date(now + FURTHEST_TIME_ZONE_MS).toISOString().slice(0, 10);
 }
 

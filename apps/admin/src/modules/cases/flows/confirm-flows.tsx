@@ -1,7 +1,7 @@
 import { Checkbox, Radio, Stack, Text } from '@mantine/core';
 import type { CaseView } from '@wardkeep/operator';
-import { FULL_DEATH_CHECKS } from '@wardkeep/protocol/internal';
-import { useFormat } from '@wardkeep/ui';
+import { FULL_DEATH_CHECKS, plainDate } from '@wardkeep/protocol/internal';
+import { DateInput, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useFederation } from '../../../api/queries.js';
@@ -96,4 +96,22 @@ export function ConfirmDeathFlow({ caseView }: { readonly caseView: CaseView }):
     </>
   );
   return <Steps caseView={caseView} steps={[verify, { title: t('screens.confirm-death'), content }]} />;
+}
+
+export function CorrectDateFlow({ caseView }: { readonly caseView: CaseView }): React.JSX.Element {
+  const { t } = useTranslation();
+  const format = useFormat();
+  const stated = deathStatedBy(useFederation().data?.self, caseView);
+  const [date, setDate] = useState('');
+  const signing = useSigning('correctDateOfDeath', caseView, t('death.corrected'));
+  const uploads = caseView.evidence.filter(({ kind }) => kind === 'death');
+  const content = (
+    <>
+      <Uploads caseView={caseView} items={uploads} />
+      {stated === null ? null : <Text>{t('death.correctText', { date: format.date(noonOf(stated.date)) })}</Text>}
+      <DateInput read={plainDate} label={t('death.date')} value={date} onChange={setDate} />
+      <Signature signing={signing} label={t('death.correct')} body={{ date }} parts={{ dateOfDeath: date !== '' }} />
+    </>
+  );
+  return <Steps caseView={caseView} steps={[{ title: t('screens.correct-date'), evidence: uploads, content }]} />;
 }

@@ -16,7 +16,7 @@ import { identityOf } from '../identity-fields.js';
 
 const CALL_CHECKS = ['person', 'words', 'alone'] as const;
 
-/** Repeats what was typed, because a vote cannot be corrected. */
+/** Repeats what was typed, because a wrong date can keep the heirs out until it is corrected. */
 function DateOfDeath({ caseView, date }: { readonly caseView: CaseView; readonly date: string }): React.JSX.Element {
   const { t } = useTranslation();
   const text = `${t('death.date')}: ${useFormat().date(noonOf(date))}`;

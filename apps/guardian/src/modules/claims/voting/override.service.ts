@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { OverrideRequest } from '@wardkeep/operator';
 import {
+  correctedApproval,
   adoptableOverrides,
   backupIdField,
   type DatedSignature,
@@ -77,7 +78,11 @@ export class OverrideService {
       const { signed, ...scope } = planOverride(snapshot, chosen, index, asked.ownerKey);
       if (!mayOverrideKey(snapshot, chosen, scope.ownerKey))
         throw claimProblem('NOTHING_TO_OVERRIDE', 'this owner key neither holds the backup nor has vetoed the claim');
-      const dating = { ownerKey: scope.ownerKey, overrides: chosen.overrides, death: approval.statement.body.death };
+      const dating = {
+        ownerKey: scope.ownerKey,
+        overrides: chosen.overrides,
+        death: correctedApproval(approval, snapshot.ballots).body.death,
+      };
       const { since } = requireAllowed(overrideDate(asked.since, dating, this.clock.now()), claimProblem);
       const dateOf = (each: DatedSignature) => signedDate(each, facts.revocations, membership);
       const earlier = signed.filter(isDatedSignature).filter((each) => isReached(dateOf(each), since));
