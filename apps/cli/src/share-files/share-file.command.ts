@@ -136,7 +136,7 @@ const restoredLines = (folder: string, { opensAtStart, oldDatabase }: Report): s
     ? []
     : [
         `The unreadable database was moved to ${oldDatabase}`,
-        'It may hold shares that the file lacks. Delete it when you no longer need it, at the latest after the next reshare.',
+        'It may hold shares that the file lacks. The node reminds you of it until you delete it: wardkeep guardian delete-newer-files',
       ]),
   `Restored. Start it: wardkeep guardian start --dir ${folder}`,
   ...(opensAtStart

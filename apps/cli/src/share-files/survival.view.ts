@@ -59,14 +59,20 @@ function oldFileLines({ local, remote, isOffered }: OldFilesView): string[] {
 /** Every report on old files has this line, so that none implies that all are gone. */
 export function keptLines({ newerFiles }: SurvivalResponse): string[] {
   if (newerFiles === null) return [];
-  const count = String(newerFiles.local.length + newerFiles.remote.length);
+  const count = String(fileLines(newerFiles).length);
   return [
     `Kept share files that may hold backups which this node lacks: ${count}. Review them: wardkeep guardian delete-newer-files --dir DIR`,
   ];
 }
 
-export const fileLines = ({ local, remote }: NewerFilesView | OldFilesView, trash?: TrashView | null): string[] =>
-  [...local, ...remote].map((name) => `  ${name}${trash?.hidden.includes(name) === true ? ' (hidden version)' : ''}`);
+export const fileLines = (files: NewerFilesView | OldFilesView, trash?: TrashView | null): string[] => [
+  ...[...files.local, ...files.remote].map(
+    (name) => `  ${name}${trash?.hidden.includes(name) === true ? ' (hidden version)' : ''}`,
+  ),
+  ...('databases' in files ? files.databases : []).map(
+    ({ name }) => `  ${name} (old database, with all that was erased since)`,
+  ),
+];
 
 /** Says "deleted" only if the node has seen that the storage keeps nothing. */
 export const deletedLines = (files: NewerFilesView | OldFilesView, { trash }: SurvivalResponse): string[] => [

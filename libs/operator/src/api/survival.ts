@@ -62,6 +62,10 @@ const oldFilesView = z.object({
 });
 export type OldFilesView = ReadonlyView<z.infer<typeof oldFilesView>>;
 
+/** `name` is the path of a folder for SQLite, and for PostgreSQL a database on this node's server. */
+const oldDatabase = z.object({ provider: z.enum(['sqlite', 'postgresql']), name: z.string() });
+export type OldDatabase = z.infer<typeof oldDatabase>;
+
 const newerFilesView = z.object({
   /** Identifies exactly these files, so that consent covers no other. */
   listId: z.string(),
@@ -71,6 +75,8 @@ const newerFilesView = z.object({
   local: z.array(z.string()),
   /** Names of copies in the storage. */
   remote: z.array(z.string()),
+  /** Databases that a restore replaced. They keep the shares that the node has erased since. */
+  databases: z.array(oldDatabase),
 });
 export type NewerFilesView = ReadonlyView<z.infer<typeof newerFilesView>>;
 

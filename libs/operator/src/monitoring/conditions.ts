@@ -228,7 +228,7 @@ export const CONDITIONS: Readonly<Record<ConditionId, ConditionDefinition>> = {
   'newer-share-files': {
     severity: 'warning',
     scope: 'node',
-    summary: 'Share files of your former machine may hold more backups',
+    summary: 'Files from before your restore may hold more backups',
     remedy:
       'The node keeps them, because they may be newer than the restored file. See them on the Health page, and talk to the other guardians before you delete them.',
     screen: '/conditions',

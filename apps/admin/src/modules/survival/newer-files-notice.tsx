@@ -6,7 +6,27 @@ import { useAction } from '../../api/use-action.js';
 import { ConfirmButton } from '../../shell/confirm-button.js';
 import { HiddenFiles, useDeletedText } from './trash-notice.js';
 
-/** The files that a former machine may have made after the restored one, if there are any, and the consent to delete them. */
+function Names({
+  text,
+  names,
+}: {
+  readonly text: string;
+  readonly names: readonly string[];
+}): React.JSX.Element | null {
+  if (names.length === 0) return null;
+  return (
+    <>
+      <Text size="sm">{text}</Text>
+      <List size="sm" translate="no" style={{ overflowWrap: 'anywhere' }}>
+        {names.map((name) => (
+          <List.Item key={name}>{name}</List.Item>
+        ))}
+      </List>
+    </>
+  );
+}
+
+/** The files and databases that may be newer than the restored file, if there are any, and the consent to delete them. */
 export function NewerFilesNotice(): React.JSX.Element | null {
   const { t } = useTranslation();
   const format = useFormat();
@@ -17,7 +37,7 @@ export function NewerFilesNotice(): React.JSX.Element | null {
     done: useDeletedText(files?.remote ?? []),
   });
   if (files === null) return null;
-  const { listId, restoredFileAt, local, remote } = files;
+  const { listId, restoredFileAt, local, remote, databases } = files;
   const names = [...local, ...remote];
   return (
     <Alert
@@ -27,14 +47,11 @@ export function NewerFilesNotice(): React.JSX.Element | null {
       role="status"
     >
       <Stack gap="sm">
-        <Text size="sm">
-          {t('newerFiles.count', { count: names.length })} {t('conditions.list.newer-share-files.remedy')}
-        </Text>
-        <List size="sm" translate="no" style={{ overflowWrap: 'anywhere' }}>
-          {names.map((name) => (
-            <List.Item key={name}>{name}</List.Item>
-          ))}
-        </List>
+        <Names
+          text={`${t('newerFiles.count', { count: names.length })} ${t('conditions.list.newer-share-files.remedy')}`}
+          names={names}
+        />
+        <Names text={t('newerFiles.databases')} names={databases.map(({ name }) => name)} />
         <HiddenFiles remote={remote} />
         {restoredFileAt === null ? null : (
           <Text size="sm">{t('newerFiles.restored', { time: format.time(restoredFileAt) })}</Text>

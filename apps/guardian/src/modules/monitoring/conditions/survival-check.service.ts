@@ -33,11 +33,11 @@ export class SurvivalCheckService implements ConditionCheck {
     const old = await this.oldFiles.show();
     const count = old?.isOffered === true ? old.local.length + old.remote.length : 0;
     const newer = await this.newerFiles.show();
-    const kept = newer === null ? 0 : newer.local.length + newer.remote.length;
+    const kept = newer === null ? 0 : newer.local.length + newer.remote.length + newer.databases.length;
     return {
       'fire-risk': risk && findingOf(risk),
       'newer-share-files':
-        newer && finding(`Share files that may be newer than the restored one: ${String(kept)}.`, { count: kept }),
+        newer && finding(`Files that may be newer than the restored one: ${String(kept)}.`, { count: kept }),
       'old-share-files':
         count === 0 ? null : finding(`Share files from before a reshare: ${String(count)}.`, { count }),
     };

@@ -13,9 +13,10 @@ import { CopyInventoryService } from '../copies/copy-inventory.service.js';
 import { LineageService } from '../lineage.service.js';
 import { LISTING_MS, ScheduledFilesService } from '../scheduled-files.service.js';
 import { ShareScheduleWorker } from '../share-schedule.worker.js';
+import { OldDatabasesService } from './old-databases.service.js';
 import { survivalProblem } from './survival-problems.js';
 
-/** Shows the files that a former machine may have made after the restored one, and deletes them on an admin's word. */
+/** Shows the files and databases that may be newer than the restored file, and deletes them on an admin's word. */
 @Injectable()
 export class NewerFilesService {
   #listing: { key: string; at: number; paths: readonly string[] } | undefined;
@@ -31,16 +32,18 @@ export class NewerFilesService {
     private readonly scheduled: ScheduledFilesService,
     private readonly inventory: CopyInventoryService,
     private readonly copies: CopiesWorker,
+    private readonly databases: OldDatabasesService,
   ) {}
 
-  /** A machine that was replaced shows none, because it would list its successor's files. */
+  /** A machine that was replaced shows only the folders of its own restores, because it would list its successor's files. */
   async show(): Promise<NewerFilesView | null> {
-    if (this.federation.isSuperseded || !(await this.lineage.hasFormerMachine())) return null;
-    const local = await this.#listLocal();
-    const remote = await this.inventory.listNewer();
-    if (local.length + remote.length === 0) return null;
-    const listId = encodeHex(sha256(utf8(JSON.stringify([local, remote]))).subarray(0, 6));
-    return { listId, restoredFileAt: await this.memory.findFileDate(), local, remote };
+    const isSuccessor = !this.federation.isSuperseded && (await this.lineage.hasFormerMachine());
+    const local = isSuccessor ? await this.#listLocal() : [];
+    const remote = isSuccessor ? await this.inventory.listNewer() : [];
+    const databases = await this.databases.list(isSuccessor);
+    if (local.length + remote.length + databases.length === 0) return null;
+    const listId = encodeHex(sha256(utf8(JSON.stringify([local, remote, databases]))).subarray(0, 6));
+    return { listId, restoredFileAt: await this.memory.findFileDate(), local, remote, databases };
   }
 
   /**
@@ -50,13 +53,15 @@ export class NewerFilesService {
    */
   async delete(operator: OperatorCaller, { listId }: DeleteNewerFilesRequest): Promise<void> {
     this.#listing = undefined;
+    this.databases.forget();
     const shown = await this.show();
     if (shown === null) return;
     if (shown.listId !== listId)
       throw survivalProblem('NEWER_FILES_CHANGED', 'the consent is for another list of files: review them again');
-    const { local, remote } = shown;
-    const names = [...local, ...remote].join(', ');
+    const { local, remote, databases } = shown;
+    const names = [...local, ...remote, ...databases.map(({ name }) => name)].join(', ');
     await this.db.write((tx) => this.audit.record(tx, operator, 'node.delete-newer-files', names));
+    for (const database of databases) await this.databases.delete(database);
     if (remote.length > 0) await this.copies.deleteNewer(remote);
     try {
       await this.scheduled.delete(local, { hasConsent: true });

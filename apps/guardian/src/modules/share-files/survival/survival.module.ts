@@ -7,6 +7,7 @@ import { CopiesModule } from '../copies/copies.module.js';
 import { ShareFilesModule } from '../share-files.module.js';
 import { CoverageModule } from './coverage.module.js';
 import { NewerFilesService } from './newer-files.service.js';
+import { OldDatabasesService } from './old-databases.service.js';
 import { OldFilesService } from './old-files.service.js';
 import { PeerChangeService } from './peer-change.service.js';
 import { SurvivalController } from './survival.controller.js';
@@ -25,7 +26,14 @@ import { SurvivalWorker } from './survival.worker.js';
     ShareFilesModule,
   ],
   controllers: [SurvivalController],
-  providers: [NewerFilesService, OldFilesService, PeerChangeService, SurvivalService, SurvivalWorker],
+  providers: [
+    NewerFilesService,
+    OldDatabasesService,
+    OldFilesService,
+    PeerChangeService,
+    SurvivalService,
+    SurvivalWorker,
+  ],
   exports: [NewerFilesService, OldFilesService, SurvivalService],
 })
 export class SurvivalModule {}
