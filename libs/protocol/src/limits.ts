@@ -117,11 +117,9 @@ export const LIMITS = Object.freeze({
   backupsPerIdentity: 32,
   /** Maximum number of live versions per backup and owner key on a node. A replaced version counts for 7 days. */
   versionsPerBackup: 8,
-  /** Maximum number of versions per owner key and identity on a node, retained ones included, so that a claim can list them all. */
-  versionsPerIdentity: 448,
   /** An owner key's allowance for versions replaced or deleted over 7 days ago, as a multiple of its quota. */
   retainedQuotas: 4,
-  /** Maximum number of backup versions that a node lists for one claim. */
+  /** Backup versions on one page of a claim's list. */
   backupsPerClaim: 512,
   /** Block size to which identities and plans are padded before encryption, in bytes. */
   identityPaddedBytes: 1024,

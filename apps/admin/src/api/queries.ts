@@ -54,4 +54,5 @@ export const useConditions = (everyMs = 30_000): UseQueryResult<ConditionsRespon
   useAdminQuery('conditions', { everyMs });
 export const useOutlook = (everyMs?: number): UseQueryResult<OutlookResponse> =>
   useAdminQuery('outlook', everyMs === undefined ? {} : { everyMs });
-export const useCase = (claimId: string): UseQueryResult<CaseView> => useAdminQuery('case', { params: { claimId } });
+export const useCase = (claimId: string, page = 1): UseQueryResult<CaseView> =>
+  useAdminQuery('case', { params: { claimId }, query: page === 1 ? {} : { page } });

@@ -32,8 +32,16 @@ export async function findCase(node: NodeConsole, named: string): Promise<string
   return one.claimId;
 }
 
-export function getCase(node: NodeConsole, claimId: string): Promise<CaseView> {
-  return node.send('case', { params: { claimId } });
+/** The case with the items of all its pages. */
+export async function getCase(node: NodeConsole, claimId: string): Promise<CaseView> {
+  const { pages = 1, ...first } = await node.send('case', { params: { claimId } });
+  if (pages === 1) return first;
+  const all = [first];
+  for (let page = 2; page <= pages; page++) all.push(await node.send('case', { params: { claimId }, query: { page } }));
+  const backups = new Map(all.flatMap((each) => each.backups).map((each) => [each.manifestId, each]));
+  const wills = new Map(all.flatMap((each) => each.wills ?? []).map((each) => [each.backupId, each]));
+  const oldestFirst = [...backups.values()].sort((a, b) => (a.committedAt ?? 0) - (b.committedAt ?? 0));
+  return { ...first, backups: oldestFirst, ...(wills.size > 0 && { wills: [...wills.values()] }) };
 }
 
 /**

@@ -95,8 +95,7 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
     'Try another guardian. If all of them were restored from files older than their last reshare, ask for a new invite, and open a new claim from an empty folder (--state).',
   PARTS_NOT_HELD: REPAIR_ADVICE,
   BACKUPS_TOO_MANY: 'Add the secret to a backup with wardkeep renew, or delete a backup and try again 7 days later.',
-  VERSIONS_TOO_MANY:
-    'Try again in 7 days. After hundreds of changes, it can take up to 120. The current version is unchanged.',
+  VERSIONS_TOO_MANY: 'Try again in 7 days. The current version is unchanged.',
   QUOTA_EXCEEDED:
     'Ask your guardians to raise your allowance, or to erase what you have deleted or replaced: wardkeep erase. An invite with a larger quota also raises it: wardkeep join INVITE.',
   NOT_ERASABLE: 'Only what you have deleted or replaced can be erased. To see what guardians keep: wardkeep check-up',

@@ -187,6 +187,8 @@ export const caseView = caseSummary.extend({
   voidedBy: z.enum(VOIDING_CAUSES).optional(),
   rejectionsToClose: z.int(),
   holdsBackup: z.boolean(),
+  /** The number of pages of `backups` and `wills`; absent if there is one. */
+  pages: z.int().optional(),
   backups: z.array(caseBackup),
   /** The wills that an approved recovery can take over; absent if there are none. */
   wills: z.array(caseWill).optional(),
@@ -292,3 +294,10 @@ export type CaseView = ReadonlyView<z.infer<typeof caseView>>;
 
 /** GET /admin/v1/cases/:claimId/evidence/:digest; the content is base64url. */
 export const openedEvidence = z.object({ mediaType: evidenceItem.shape.mediaType, content: z.string() });
+
+/** GET /admin/v1/cases/:claimId */
+export const caseQuery = z.strictObject({
+  /** The page of its items, from 1. */
+  page: z.coerce.number().int().min(1).default(1),
+});
+export type CaseQuery = z.infer<typeof caseQuery>;

@@ -29,7 +29,7 @@ import {
   otherPersonRequest,
 } from '../api/case-actions.js';
 import { keyHistory } from '../api/case-overrides.js';
-import { casesQuery, casesResponse, caseView, openedEvidence } from '../api/cases.js';
+import { caseQuery, casesQuery, casesResponse, caseView, openedEvidence } from '../api/cases.js';
 import { checklistsResponse } from '../api/checklists.js';
 import { deathNoticeRequest, deathNoticeResponse, deathNoticesResponse } from '../api/death-notices.js';
 import { assigneeRequest } from '../api/operators.js';
@@ -50,6 +50,7 @@ export const ADMIN_CASES_API = {
     summary: 'Get a case',
     access: VIEWER,
     params: { claimId: statementIdField },
+    query: caseQuery,
     response: caseView,
   },
   evidence: {

@@ -159,8 +159,23 @@ const heirsBackup = z.object({
 });
 export type HeirsBackup = z.infer<typeof heirsBackup>;
 
+/** A place in one node's list for a claim: the rank of an owner key, and the entries to skip from there. */
+const claimPage = z.object({
+  from: z
+    .int()
+    .min(0)
+    .max(2 ** 30),
+  skip: z.int().min(0),
+});
+export type ClaimPage = z.infer<typeof claimPage>;
+
 /** POST /v1/claims/query: body is a `claim-query`. Backups are listed only after certificate and delay. */
-export const claimQueryBody = z.object({ query: envelopeTextField, kem: kemOffer.optional() });
+export const claimQueryBody = z.object({
+  query: envelopeTextField,
+  kem: kemOffer.optional(),
+  /** The `nextPage` of this node's last response. */
+  page: claimPage.optional(),
+});
 export const claimQueryResponse = z.object({
   status: z.enum(CLAIM_STATUSES),
   openedAt: timestampField,
@@ -193,6 +208,8 @@ export const claimQueryResponse = z.object({
   unavailable: z.array(unavailableBackup).max(LIMITS.backupsPerClaim).optional(),
   /** The wills that a recovery can take over. Absent from an inheritance claim, and until this node can tell. */
   wills: z.array(claimedWill).max(LIMITS.backupsPerClaim).optional(),
+  /** Present if `backups`, `unavailable`, `wills` or the heirs' `backups` go on. An entry can be on several pages. */
+  nextPage: claimPage.optional(),
   /** Present for an inheritance claim. */
   heirs: z
     .object({

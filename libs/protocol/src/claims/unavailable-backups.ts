@@ -3,7 +3,6 @@ import type { ClaimedVersion } from '../decision/claimed-versions.js';
 import { hasExpiredFor, isClosedStatus, type ClaimState } from '../decision/status/claim-state.js';
 import { claimRules, type ClaimKind } from '../decision/votes/claim-rules.js';
 import type { ClaimedWill } from '../decision/wills.js';
-import { LIMITS } from '../limits.js';
 import type { ManifestHeader } from '../statements/backups.js';
 import { isReached } from '../times.js';
 
@@ -73,7 +72,7 @@ export function unavailableBackups(
     .filter(({ backupId }) => !versions.some((each) => each.backupId === backupId && each.isClaimable))
     .filter(({ reason }) => !hidesDeleted || reason !== 'deleted')
     .map(({ backupId, reason }) => [backupId, { backupId, reason }] as const);
-  return [...new Map(reasons).values()].slice(0, LIMITS.backupsPerClaim);
+  return [...new Map(reasons).values()];
 }
 
 /** Lists the backups for which a recovery has expired while another keeps it alive. Heirs learn that from their progress. */

@@ -20,6 +20,7 @@ import { FlowContext } from './flows/steps.js';
 import { UnlockFlow } from './flows/unlock-flow.js';
 import { VoteFlow } from './flows/vote-flow.js';
 import { WillMatchFlow } from './flows/will-match-flow.js';
+import { ItemPages } from './item-pages.js';
 import { OpenScreens } from './screen-link.js';
 import { useFreshAt } from './use-fresh-at.js';
 
@@ -100,7 +101,11 @@ function CaseScreens(props: {
 export default function CasePage(): React.JSX.Element {
   const { t } = useTranslation();
   const navigate = useNavigate();
-  const found = useCase(useParams().claimId ?? '');
+  const claimId = useParams().claimId ?? '';
+  // Not in the address, which every screen of the case rewrites.
+  const [turned, setTurned] = useState({ claimId, page: 1 });
+  const page = turned.claimId === claimId ? turned.page : 1;
+  const found = useCase(claimId, page);
   const federation = useFederation();
   const me = useMe();
   const [signatures, setSignatures] = useState(0);
@@ -122,8 +127,11 @@ export default function CasePage(): React.JSX.Element {
   return (
     <div>
       <ErrorNotice error={found.error ?? federation.error} />
+      {caseView.pages === undefined ? null : (
+        <ItemPages page={page} pages={caseView.pages} onTurn={(to) => setTurned({ claimId, page: to })} />
+      )}
       <CaseScreens
-        key={[caseView.claimId, signatures].join()}
+        key={[caseView.claimId, page, signatures].join()}
         caseView={caseView}
         self={federation.data?.self ?? null}
         mayAct={me.data?.role !== 'viewer'}

@@ -10,6 +10,7 @@ import { findUnsignedOverride } from '../claims/voting/own-overrides.js';
 import { FederationService } from '../membership/federation.service.js';
 import { GuessCounterService } from '../release/attempts/guess-counter.service.js';
 import { CaseOverridesService } from './case-overrides.service.js';
+import { pageOfCase } from './case-page.js';
 import { contactOf } from './identity-view.js';
 import { InheritanceCaseService, type People } from './inheritance-case.service.js';
 import { CaseWillService } from './case-will.service.js';
@@ -33,16 +34,26 @@ export class CaseBackupService {
   async describeAll(
     snapshot: ClaimSnapshot,
     people: People,
+    page: number,
   ): Promise<
     Pick<
       CaseView,
-      'holdsBackup' | 'backups' | 'wills' | 'overriddenKeys' | 'otherOverrides' | 'formerKeys' | 'keyQuestions'
+      | 'holdsBackup'
+      | 'pages'
+      | 'backups'
+      | 'wills'
+      | 'overriddenKeys'
+      | 'otherOverrides'
+      | 'formerKeys'
+      | 'keyQuestions'
     >
   > {
-    const backups = await Promise.all(snapshot.backups.map((backup) => this.describe(backup, snapshot, people)));
-    const wills = await this.wills.list(snapshot);
+    const { pages, ...shown } = pageOfCase(snapshot, page);
+    const backups = await Promise.all(shown.backups.map((backup) => this.describe(backup, snapshot, people)));
+    const wills = await this.wills.list(shown.wills, snapshot);
     return {
-      holdsBackup: backups.length + snapshot.wills.length > 0,
+      holdsBackup: pages > 0,
+      ...(pages > 1 && { pages }),
       backups,
       ...(wills.length > 0 && { wills }),
       ...(await this.overrides.describe(snapshot, this.federation.findSelf(snapshot.membership.current)?.index)),

@@ -20,9 +20,9 @@ export class CaseWillService {
   ) {}
 
   /** Empty before q approvals: anyone can open a claim, and a plan names other people. */
-  async list(snapshot: ClaimSnapshot): Promise<CaseWill[]> {
-    if (snapshot.state.approvedAt === null || snapshot.wills.length === 0) return [];
-    return Promise.all(snapshot.wills.map((will) => this.describe(will, snapshot)));
+  async list(wills: readonly WillSnapshot[], snapshot: ClaimSnapshot): Promise<CaseWill[]> {
+    if (snapshot.state.approvedAt === null) return [];
+    return Promise.all(wills.map((will) => this.describe(will, snapshot)));
   }
 
   private async describe(will: WillSnapshot, snapshot: ClaimSnapshot): Promise<CaseWill> {

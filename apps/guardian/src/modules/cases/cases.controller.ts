@@ -3,6 +3,7 @@ import {
   ADMIN_API,
   type AdminResponse,
   type BounceRequest,
+  type CaseQuery,
   type CasesQuery,
   type CasesResponse,
   type CaseView,
@@ -47,9 +48,9 @@ export class CasesController {
   }
 
   @Route(ADMIN_API.case)
-  async get(@Param('claimId') claimId: string): Promise<CaseView> {
+  async get(@Param('claimId') claimId: string, @Query() { page }: CaseQuery): Promise<CaseView> {
     await this.dates.refreshCase(claimId);
-    return this.cases.get(claimId);
+    return this.cases.get(claimId, page);
   }
 
   @Route(ADMIN_API.evidence)

@@ -84,7 +84,7 @@ export class CasesService {
   }
 
   /** @throws ProblemError CLAIM_NOT_FOUND */
-  async get(claimId: string): Promise<CaseView> {
+  async get(claimId: string, page = 1): Promise<CaseView> {
     const snapshot = await this.claimStatus.get(this.db, claimId);
     const { claim, state, membership, ballot } = snapshot;
     const details = await this.identities.findDetails(claim);
@@ -110,7 +110,7 @@ export class CasesService {
       approvedAt: state.approvedAt,
       ...(voidedBy !== undefined && { voidedBy }),
       rejectionsToClose: ballot.config.size.rejectionsToClose,
-      ...(await this.backups.describeAll(snapshot, people)),
+      ...(await this.backups.describeAll(snapshot, people, page)),
       earlierClaims: others
         .filter((other) => other.claim_id !== claimId && other.opened_at <= claim.opened_at)
         .map(otherClaimOf),

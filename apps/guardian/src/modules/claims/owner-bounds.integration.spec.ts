@@ -33,51 +33,44 @@ describeOnBothEngines('when an owner floods a node with statements', (databases)
         }),
       );
 
-    it('limits policies per backup to 16 in 7 days, and 256 in total', async () => {
-      // The enrolment's policy counts as the first.
-      for (let number = 2; number <= 16; number++) expect(await policy(number)).toBe('ok');
-      expect(await policy(17)).toBe('STATEMENTS_TOO_FAST');
-      node.clock.time += WEEK + 1;
-      await node.fillUp(sealed.policy.text, 255);
-      expect(await policy(17)).toBe('ok');
-      node.clock.time += WEEK + 1;
-      expect(await policy(18)).toBe('STATEMENTS_TOO_MANY');
-      expect(await node.count('statements', "type = 'policy'")).toBe(256);
+    it('limits changes of a policy to 16 in 7 days and 256 in a year, whatever came with versions', async () => {
+      await node.fillUp(sealed.policy.text, 300);
+      for (let number = 2; number <= 17; number++) expect(await policy(number)).toBe('ok');
+      expect(await policy(18)).toBe('STATEMENTS_TOO_FAST');
+      await node.db.write((tx) => tx.execute("UPDATE statements SET shared = 1 WHERE type = 'policy'"));
+      node.clock.time += 52 * WEEK;
+      expect(await policy(18)).toBe('STATEMENTS_TOO_FAST');
+      node.clock.time += WEEK;
+      expect(await policy(18)).toBe('ok');
     });
 
     it('parks a peer’s policy that exceeds the rate limit, and accepts it later', async () => {
-      for (let number = 2; number <= 16; number++) expect(await policy(number)).toBe('ok');
-      const fields = { backupId, number: 17, paths: { recovery: { delaySeconds: 99 } }, plan: null, parcelDigests: [] };
+      for (let number = 2; number <= 17; number++) expect(await policy(number)).toBe('ok');
+      const fields = { backupId, number: 18, paths: { recovery: { delaySeconds: 99 } }, plan: null, parcelDigests: [] };
       const text = node.signAsOwner('ada', 'policy', fields);
       expect(await node.intake.take({ text }, node.others[0]!)).toMatchObject({ code: 'PARKED' });
       node.clock.time += WEEK + 1;
       await node.parked.retryFor({ backup_id: backupId });
-      expect(await node.count('statements', "type = 'policy'")).toBe(17);
+      expect(await node.count('statements', "type = 'policy'")).toBe(18);
       expect(await node.count('parked_statements')).toBe(0);
     });
 
-    it('parks a peer’s statements that exceed the quota or are future-dated, and accepts them later', async () => {
-      const setQuota = (to: string) => node.db.write((tx) => tx.execute(`UPDATE owners SET quota_bytes = ${to}`));
+    it('parks a peer’s future-dated statement, and accepts it later', async () => {
       const sendFromPeer = (text: string) => node.intake.take({ text }, node.others[0]!);
-      const fields = { backupId, number: 2, paths: { recovery: { delaySeconds: 99 } }, plan: null, parcelDigests: [] };
-      await setQuota('used_bytes');
-      expect(await sendFromPeer(node.signAsOwner('ada', 'policy', fields))).toMatchObject({ code: 'PARKED' });
-      await setQuota('used_bytes + 10000');
       const early = { backupId, nonce: built.claim.id, issuedAt: node.clock.time + 120_000 };
       expect(await sendFromPeer(node.signAsOwner('ada', 'check-in', early))).toMatchObject({ code: 'PARKED' });
       node.clock.time += 60_000;
       await node.parked.retryFor({ backup_id: backupId });
-      expect(await node.count('statements', "type = 'check-in' OR (type = 'policy' AND shared = 1)")).toBe(2);
+      expect(await node.count('statements', "type = 'check-in'")).toBe(1);
     });
 
-    it('charges policies to the quota of the owner', async () => {
+    it('charges policies to the owner’s quota, but accepts them when it is full', async () => {
       const used = async () => (await findRow(node.db, 'owners', { owner_key: textOf(keyOf('ada')) }))!.used_bytes;
       const before = await used();
       expect(await policy(2)).toBe('ok');
       expect(await used()).toBeGreaterThan(before);
       await node.db.write((tx) => tx.execute('UPDATE owners SET quota_bytes = used_bytes'));
-      expect(await policy(3)).toBe('QUOTA_EXCEEDED');
-      expect(await node.count('statements', "type = 'policy'")).toBe(2);
+      expect(await policy(3)).toBe('ok');
     });
 
     it('rejects a veto for a backup that the claim does not cover', async () => {
@@ -125,7 +118,7 @@ describeOnBothEngines('when an owner floods a node with statements', (databases)
       expect(await node.count('statements', "type = 'check-in'")).toBe(1);
     });
 
-    it('limits check-ins to one a minute and 64 a month, and deletions to 16', async () => {
+    it('limits check-ins to one a minute and 64 a month, and deletions to 16 a week', async () => {
       const submitAsOwner = (type: 'check-in' | 'deletion') =>
         codeOf(() => node.sayAs('ada', type, { backupId, nonce: built.claim.id }));
       for (let at = 0; at < 64; at++) {
@@ -142,7 +135,9 @@ describeOnBothEngines('when an owner floods a node with statements', (databases)
         node.clock.time += 1;
         deletions.push(await submitAsOwner('deletion'));
       }
-      expect(deletions.slice(15)).toEqual(['ok', 'STATEMENTS_TOO_MANY']);
+      expect(deletions.slice(15)).toEqual(['ok', 'STATEMENTS_TOO_FAST']);
+      node.clock.time += WEEK;
+      expect(await submitAsOwner('deletion')).toBe('ok');
     });
 
     it('charges check-ins to the owner’s quota, but accepts them when it is full', async () => {

@@ -2,7 +2,6 @@
 import {
   type ClaimQueryResponse,
   MAX_JOINS_PER_RESPONSE,
-  LIMITS,
   disputeOf,
   findLaterClaim,
 } from '@wardkeep/protocol/internal';
@@ -34,13 +33,13 @@ export function heirsProgressOf(snapshot: ClaimSnapshot, now: number): NonNullab
     return [{ ...about, missing: refusal?.code ?? null, at, joined, together, ...later, ...disputeOf([backup], now) }];
   });
   const own = progress.filter((each) => each.missing !== 'EXECUTOR_NOT_NAMED' || 'claimAgainAt' in each);
-  // Unmatched backups and relayed joins may be planted, so they only fill the space left in the response.
+  // Unmatched backups and relayed joins may be planted, so they come last.
   const visible = own.length > 0 ? trustedFirst(own, ({ missing }) => missing !== 'NOT_MATCHED') : progress.slice(0, 1);
   const joins = trustedFirst(inheritanceFactsOf(facts).joins, ({ origin }) => !origin.startsWith('relay/')).slice(
     0,
     MAX_JOINS_PER_RESPONSE,
   );
-  return { joins: joins.map(({ text }) => text), backups: visible.slice(0, LIMITS.backupsPerClaim) };
+  return { joins: joins.map(({ text }) => text), backups: [...visible] };
 }
 
 const trustedFirst = <Item>(items: readonly Item[], isTrusted: (item: Item) => boolean): readonly Item[] => [

@@ -163,12 +163,22 @@ export class InheritanceClaimService implements ClaimKindDefinition {
     return { ...inheritanceFactsOf(facts), laterChecks, matchedAt, namedAt, warnedAt, bouncedAt, continues };
   }
 
-  async #readEarlier(reader: Reads, { claim, membership, focus }: ClaimContext): Promise<HeirsRecord['continues']> {
+  async #readEarlier(
+    reader: Reads,
+    { claim, membership, focus, from }: ClaimContext,
+  ): Promise<HeirsRecord['continues']> {
     const before = claim.continues_id === null ? null : await this.claims.find(reader, claim.continues_id);
     if (before === null || !claimRules(before.kind).isForHeirs) return null;
     const facts = await this.facts.of(reader, before.claim_id);
     const ballots = ballotsOf(facts.votes, facts.vouches, membership);
-    const { record } = await this.claimStatus.readRecord(reader, { claim: before, membership, facts, ballots, focus });
+    const { record } = await this.claimStatus.readRecord(reader, {
+      claim: before,
+      membership,
+      facts,
+      ballots,
+      focus,
+      from,
+    });
     return { claim: record, isSamePerson: this.identities.haveSameClaimant(before, claim) };
   }
 }

@@ -10,6 +10,6 @@ export class ClaimQueryController {
 
   @Route(PUBLIC_API.queryClaim)
   query(@Body() body: z.infer<typeof claimQueryBody>): Promise<ClaimQueryResponse> {
-    return this.queries.query(body.query, body.kem);
+    return this.queries.query(body.query, body.kem, body.page);
   }
 }

@@ -1,6 +1,8 @@
 import { Injectable } from '@nestjs/common';
 import {
+  type ClaimPage,
   type ClaimQueryResponse,
+  isWillAtStake,
   parseEnvelopeOf,
   requireEpochStarted,
   verifyParsed,
@@ -14,6 +16,7 @@ import {
   verifyKemOffer,
   findForgottenAt,
   hasRecordGap,
+  mayLearnOfLosses,
   memoryOf,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
@@ -27,6 +30,7 @@ import { hasJoined, heirsProgressOf } from '../inheritance/claim-progress.js';
 import { FederationService } from '../membership/federation.service.js';
 import { QuorumReadService } from '../replication/quorum-read.service.js';
 import { ClaimedItemsService } from './claimed-items.service.js';
+import { PageCutter } from './page-cutter.js';
 import { isInterrupted, shownDispute, shownItems, shownVoidingCause } from './shown-items.js';
 import { UnavailableBackupsService } from './unavailable-backups.service.js';
 
@@ -52,9 +56,9 @@ export class ClaimQueryService {
    * @param kem - The key to which the plans of wills that were taken over are sealed.
    * @throws ProblemError CLAIM_NOT_FOUND, FEDERATION_MOVED, SIGNATURE_INVALID, CLOCK_SKEW, …
    */
-  async query(text: string, kem?: KemOffer): Promise<ClaimQueryResponse> {
+  async query(text: string, kem?: KemOffer, page: ClaimPage = { from: 0, skip: 0 }): Promise<ClaimQueryResponse> {
     const query = await fromInput(() => parseEnvelopeOf(text, 'claim-query'));
-    const snapshot = await this.getSnapshot(query.body.claimId);
+    const snapshot = await this.getSnapshot(query.body.claimId, page.from);
     const { membership, claim, state, facts, ballot } = snapshot;
     // Throws on a departed guardian, whose empty list of backups would wrongly suggest that there are none.
     this.federation.self(membership);
@@ -73,7 +77,10 @@ export class ClaimQueryService {
     const reached = isRejected ? 'rejected' : claim.status === 'released' ? 'released' : state.status;
     // The claimant must learn that anything more needs a new claim. Owners and guardians still see the release.
     const hasExpired = reached === 'released' && this.clock.now() > state.expiresAt;
-    const visible = isJoined || hasExpired || isRejected ? [] : shownItems(snapshot, this.clock.now()).backups;
+    const shown = shownItems(snapshot, this.clock.now());
+    const cutter = new PageCutter(page);
+    const visible = isJoined || hasExpired || isRejected ? [] : cutter.cut(shown.backups);
+    const atStakeFirst = shown.wills.toSorted((a, b) => Number(isWillAtStake(b)) - Number(isWillAtStake(a)));
     // A ticket request comes next, so start the quorum read while the claimant's device derives its keys.
     for (const {
       row,
@@ -85,13 +92,20 @@ export class ClaimQueryService {
     const [described, lost, wills] = await Promise.all([
       Promise.all(visible.map((backup) => this.items.describeBackup(backup, snapshot, this.clock.now()))),
       this.unavailable.list(snapshot, this.clock.now()),
-      isJoined ? [] : this.items.listWills(snapshot, this.clock.now(), kemKey),
+      isJoined ? [] : this.items.describeWills(cutter.cut(atStakeFirst), snapshot, this.clock.now(), kemKey),
     ]);
     const unusable = visible.filter((_, at) => described[at]?.length === 0);
     // They stay in `backups` too, where clients find their details. An attempt gets CLAIM_EXPIRED.
     const expired = expiredBackups(state, visible, this.clock.now());
     if (hasExpired && claim.kind === 'recovery') expired.push(...unopenedBackups(snapshot.backups, snapshot.wills));
-    const unavailable = [...unusable.map(({ backupId }) => ({ backupId, reason: 'damaged' })), ...expired, ...lost];
+    const unavailable = [
+      ...unusable.map(({ backupId }) => ({ backupId, reason: 'damaged' })),
+      ...expired,
+      ...cutter.cut(lost),
+    ];
+    const heirs = claimRules(claim.kind).isForHeirs && (await this.describeHeirs(snapshot, cutter));
+    // A further page shows that other owners exist.
+    const nextPage = cutter.findNext(mayLearnOfLosses(claim.kind, state, this.clock.now()) ? snapshot.nextFrom : null);
     const [voidedBy, forgottenAt] = [shownVoidingCause(snapshot, this.clock.now()), findForgottenAt(membership)];
     return {
       status: hasExpired ? 'expired' : reached,
@@ -112,18 +126,20 @@ export class ClaimQueryService {
       backups: described.flat(),
       ...(claim.kind === 'recovery' && (state.approvedAt !== null || wills.length > 0) && { wills }),
       ...(unavailable.length === 0 ? {} : { unavailable: unavailable.slice(0, LIMITS.backupsPerClaim) }),
-      ...(claimRules(claim.kind).isForHeirs ? { heirs: await this.describeHeirs(snapshot) } : {}),
+      ...(heirs && { heirs }),
+      ...(nextPage && { nextPage }),
     };
   }
 
-  private async getSnapshot(claimId: string): Promise<ClaimSnapshot> {
-    const snapshot = await this.claimStatus.getForClaimant(claimId);
+  private async getSnapshot(claimId: string, from: number): Promise<ClaimSnapshot> {
+    const snapshot = await this.claimStatus.getForClaimant(claimId, from);
     return isInterrupted(snapshot) ? this.claimStatus.get(this.db, claimId) : snapshot;
   }
 
-  private async describeHeirs(snapshot: ClaimSnapshot): Promise<ClaimQueryResponse['heirs']> {
+  private async describeHeirs(snapshot: ClaimSnapshot, cutter: PageCutter): Promise<ClaimQueryResponse['heirs']> {
     const unconfirmedNames = await this.unavailable.listUnconfirmedNames(snapshot);
-    return { ...heirsProgressOf(snapshot, this.clock.now()), ...(unconfirmedNames.length > 0 && { unconfirmedNames }) };
+    const { joins, backups } = heirsProgressOf(snapshot, this.clock.now());
+    return { joins, backups: cutter.cut(backups), ...(unconfirmedNames.length > 0 && { unconfirmedNames }) };
   }
 
   /** Backups can extend a claim's lifetime. Before the delay ends, the real expiry would reveal that one exists. */

@@ -2,8 +2,6 @@ import { Injectable } from '@nestjs/common';
 import {
   type ClaimQueryResponse,
   disputeOf,
-  isWillAtStake,
-  LIMITS,
   parseEnvelopeOf,
   willStatusOf,
   type ClaimedBackup,
@@ -16,7 +14,6 @@ import { ClaimIdentityService } from '../claims/identity/claim-identity.service.
 import type { BackupSnapshot, ClaimSnapshot, WillSnapshot } from '../claims/status/claim-snapshot.js';
 import { CarriedPolicyService } from './carried-policy.service.js';
 import { PathCommitmentsService } from './path-commitments.service.js';
-import { shownItems } from './shown-items.js';
 import { GuessCounterService } from './attempts/guess-counter.service.js';
 
 type ReportedWill = NonNullable<ClaimQueryResponse['wills']>[number];
@@ -69,11 +66,12 @@ export class ClaimedItemsService {
   }
 
   /** A recovery's claimant gets a will's conditions and plan only once she owns it. */
-  async listWills(snapshot: ClaimSnapshot, now: number, kemKey: string | null): Promise<ReportedWill[]> {
-    // Anyone can plant wills under her name, and they must not crowd out hers.
-    const wills = shownItems(snapshot, now)
-      .wills.toSorted((a, b) => Number(isWillAtStake(b)) - Number(isWillAtStake(a)))
-      .slice(0, LIMITS.backupsPerClaim);
+  async describeWills(
+    wills: readonly WillSnapshot[],
+    snapshot: ClaimSnapshot,
+    now: number,
+    kemKey: string | null,
+  ): Promise<ReportedWill[]> {
     const found: ReportedWill[] = [];
     for (const will of wills) {
       const { backupId, manifestId, readyAt, row, state, takenBy, voidDeletedAt } = will;

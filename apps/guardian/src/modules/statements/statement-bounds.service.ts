@@ -49,11 +49,7 @@ export class StatementBoundsService {
     }
   }
 
-  #count(
-    reader: Reads,
-    statement: ParsedStatement,
-    { per, withinSeconds, unreferenced }: StatementBound,
-  ): Promise<number> {
+  #count(reader: Reads, statement: ParsedStatement, { per, withinSeconds, ...only }: StatementBound): Promise<number> {
     const { type, signer } = statement.body;
     const { claimId, manifestId, backupId } = refsOf(statement);
     const subjects = {
@@ -65,7 +61,7 @@ export class StatementBoundsService {
     };
     const since = withinSeconds === undefined ? 0 : this.clock.now() - withinSeconds * 1000;
     const about = { ...subjects[per], signer_key: signer.key };
-    return this.statements.countOf(reader, about, type, since, unreferenced);
+    return this.statements.countOf(reader, about, type, since, only);
   }
 }
 

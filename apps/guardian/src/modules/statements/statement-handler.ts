@@ -43,6 +43,8 @@ export interface StatementBound {
   readonly withinSeconds?: number;
   /** Counts only statements that no other statement references as its claim. */
   readonly unreferenced?: boolean;
+  /** Counts only replicated statements, and so no policy that came with a version. */
+  readonly sharedOnly?: boolean;
 }
 
 /** Declares how a statement type is replicated, bounded and reported to the admin app. */

@@ -80,7 +80,13 @@ export const queries = {
     kysely.selectFrom('statements').select(['id', 'conflict_key']).where('conflict_key', 'in', keys).orderBy('seq'),
   ),
   count: precompile(
-    (about: Partial<Record<keyof About, string | null>>, type: StatementType, after: number, isUnreferenced: boolean) =>
+    (
+      about: Partial<Record<keyof About, string | null>>,
+      type: StatementType,
+      after: number,
+      isUnreferenced: boolean,
+      isShared: boolean,
+    ) =>
       countRows('statements')
         // With `=`, a null subject matches no statement.
         .where((eb) =>
@@ -88,6 +94,7 @@ export const queries = {
         )
         .where('type', '=', type)
         .where('received_at', '>', after)
+        .$if(isShared, (query) => query.where('shared', '=', 1))
         .$if(isUnreferenced, (query) => query.where((eb) => eb.not(eb.exists(referrers(eb))))),
   ),
 

@@ -4,6 +4,7 @@ import type { GuardianStatement, GuardianStatementType, StatementType } from '@w
 import { kysely, precompile, selectRows, TABLES } from '../../platform/database/index.js';
 import type { Database, Reads, Row, RowOf, Tx } from '../../platform/database/index.js';
 import { acceptedOf } from './accepted-statements.js';
+import type { StatementBound } from './statement-handler.js';
 import { type About, type AttachedRow, matches, queries, type StatementRow, type Types } from './statement-queries.js';
 
 export type { StatementRow } from './statement-queries.js';
@@ -75,8 +76,14 @@ export class StatementRepository {
   }
 
   /** Counts a signer's statements on a subject since a time. `unreferenced`: only those no other names as claim. */
-  countOf(reader: Reads, about: SignedOn, type: StatementType, after: number, unreferenced = false): Promise<number> {
-    return reader.scalar(queries.count(about, type, after, unreferenced));
+  countOf(
+    reader: Reads,
+    about: SignedOn,
+    type: StatementType,
+    after: number,
+    { unreferenced = false, sharedOnly = false }: Pick<StatementBound, 'unreferenced' | 'sharedOnly'> = {},
+  ): Promise<number> {
+    return reader.scalar(queries.count(about, type, after, unreferenced, sharedOnly));
   }
 
   list(

@@ -1,6 +1,7 @@
 /** Queries the guardians about a claim, then verifies and combines their responses. */
 import { inSteps } from '@wardkeep/crypto/internal';
 import {
+  type ClaimPage,
   parseGuardianIndex,
   type GuardianIndex,
   type ParsedStatement,
@@ -14,6 +15,7 @@ import {
   suiteOf,
 } from '@wardkeep/protocol/internal';
 import { sendDated } from '../../core/ask-time.js';
+import type { GuardianCall } from '../../core/collect.js';
 import {
   groupByAgreement,
   collect,
@@ -26,6 +28,7 @@ import {
 import { responseVerifier, type ReportedBackup, type VerifiedClaimResponse } from './claim-response.js';
 import { buildClaimQuery, type ClaimParticipant } from './claim-session.js';
 import { heirsIn, joinsIn, type HeirsBackupStatus, type JoinedHeir } from './heirs-status.js';
+import { withLaterPages } from './later-pages.js';
 
 /** Milliseconds to wait for the others once q guardians have responded. A destroyed node's address may hang for ever. */
 const GRACE_MS = 8000;
@@ -73,29 +76,38 @@ export async function queryClaim(
   const kemKey =
     suiteOf(config) === 'wardkeep-2' ? await inSteps(() => sessionKemKeyPair(claim.session.signing)) : undefined;
   const check = responseVerifier(claim.federation, claim.claimId);
-  const { outcomes: collected, ok } = await collect<VerifiedClaimResponse>(
-    context,
-    claim.federation.guardians,
+  const askFor =
+    (pages?: ReadonlyMap<number, ClaimPage>): GuardianCall<VerifiedClaimResponse> =>
     async (guardian, options) => {
+      const page = pages?.get(guardian.index);
       const kem = kemKey && buildKemOffer(kemKey, context.rng);
       // Signed per request, because guardians reject a query older than a minute.
       const response = await sendDated(context, claim.federation, guardian, (now) => {
         const query = buildClaimQuery(claim, now, context.rng, kem).text;
-        return guardian.queryClaim({ query, ...(kem && { kem }) }, options);
+        return guardian.queryClaim({ query, ...(kem && { kem }), ...(page && { page }) }, options);
       });
       // Before the first vote, nothing that is signed in a response reveals an epoch change.
       if (response.epoch > config.epoch) throw new MovedError(guardian.index, 'EPOCH_OVER');
       return inSteps(() => check(response));
-    },
-    {
-      step: 'query-claim',
-      ...(isEnough === undefined
-        ? { need: config.size.approvalThreshold, graceMs: GRACE_MS }
-        : { firstWave: config.size.approvalThreshold, isEnough: (found) => isEnough(responsesByGuardian(found)) }),
-    },
-  );
-  const outcomes = isEnough === undefined ? collected.map(timedOutIfSkipped) : collected;
-  const responses = responsesByGuardian(ok);
+    };
+  const { guardians } = claim.federation;
+  const { outcomes: collected } = await collect(context, guardians, askFor(), {
+    step: 'query-claim',
+    ...(isEnough === undefined
+      ? { need: config.size.approvalThreshold, graceMs: GRACE_MS }
+      : {
+          firstWave: config.size.approvalThreshold,
+          isEnough: (found) => found.every(isWhole) && isEnough(responsesByGuardian(found)),
+        }),
+  });
+  const first = isEnough === undefined ? collected.map(timedOutIfSkipped) : collected;
+  const outcomes = await withLaterPages(first, config.size, async (pages) => {
+    const asked = guardians.filter(({ index }) => pages.has(index));
+    const need = Math.min(asked.length, config.size.approvalThreshold);
+    const later = await collect(context, asked, askFor(pages), { step: 'query-claim', need, graceMs: GRACE_MS });
+    return later.outcomes.map(timedOutIfSkipped);
+  });
+  const responses = responsesByGuardian(outcomes.filter((each) => each.kind === 'ok'));
   const reports = [...responses.values()];
   const votes = new Map(reports.flatMap((response) => response.votes).map((vote) => [vote.statement.id, vote]));
   const vouches = new Map(reports.flatMap((response) => response.vouches).map((vouch) => [vouch.id, vouch]));
@@ -103,6 +115,9 @@ export async function queryClaim(
   const [heirs, joins] = [heirsIn(responses, config), joinsIn(responses, config)];
   return { outcomes, responses, votes: [...votes.values()], vouches: [...vouches.values()], backups, heirs, joins };
 }
+
+/** A first page does not show whether a guardian hides a backup on a later one. */
+const isWhole = ({ value }: { readonly value: VerifiedClaimResponse }): boolean => value.nextPage === undefined;
 
 /** Every guardian was asked, so one without an outcome has let the grace period pass. */
 function timedOutIfSkipped<T>(outcome: Outcome<T>): Outcome<T> {

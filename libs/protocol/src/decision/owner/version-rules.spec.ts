@@ -17,7 +17,7 @@ import {
 const outcome = <C extends string>(verdict: Verdict<C>) => (verdict.allowed ? 'allowed' : verdict.code);
 const DAY = 86_400_000;
 const JUMP = LIMITS.numberJump;
-type WithPaths = Parameters<typeof occupiesVersionSlot>[1];
+type WithPaths = Parameters<typeof isDeletionEffective>[1];
 const RECOVERY = { paths: { recovery: {} } } as WithPaths;
 const WILL = { paths: { inheritance: {} } } as WithPaths;
 
@@ -98,12 +98,10 @@ describe('when a backup is replaced or deleted', () => {
   it('occupies a version slot for only 7 days', () => {
     fc.assert(
       fc.property(time, time, (receivedAt, later) => {
-        const takes = (header: WithPaths) => occupiesVersionSlot(receivedAt, header, receivedAt + later);
-        expect(takes(WILL)).toBe(later < 7 * DAY);
-        expect(takes(RECOVERY)).toBe(later < 7 * DAY);
+        expect(occupiesVersionSlot(receivedAt, receivedAt + later)).toBe(later < 7 * DAY);
       }),
     );
-    expect(occupiesVersionSlot(null, WILL, Number.MAX_SAFE_INTEGER)).toBe(true);
+    expect(occupiesVersionSlot(null, Number.MAX_SAFE_INTEGER)).toBe(true);
   });
 
   it.each([

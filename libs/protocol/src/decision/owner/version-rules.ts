@@ -99,12 +99,12 @@ export const freedSlotCutoff = (now: number): number => addSeconds(now, -LIMITS.
 /**
  * Whether a version counts towards `LIMITS.versionsPerBackup`: until a week after it was replaced or deleted.
  *
- * @param deleteAt - when the version was closed; null if the version is neither replaced nor deleted
- * @param _version - ignored: the rule is the same for every version
+ * @param deleteAt - when the version was closed; null if the version is neither replaced nor deleted. A future time is a
+ *   stored date of erasure, which stays until the next scrub, and must not stop renewals meanwhile.
  * @param now - milliseconds since 1970
  */
-export function occupiesVersionSlot(deleteAt: number | null, _version: WithPaths, now: number): boolean {
-  return deleteAt === null || deleteAt > freedSlotCutoff(now);
+export function occupiesVersionSlot(deleteAt: number | null, now: number): boolean {
+  return deleteAt === null || (deleteAt > freedSlotCutoff(now) && deleteAt <= now);
 }
 
 /** When a deletion that was accepted at a time takes effect. {@link isDeletionEffective} exempts some claims. */

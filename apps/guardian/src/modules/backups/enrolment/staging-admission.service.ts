@@ -153,25 +153,13 @@ export class StagingAdmissionService {
   private async requireFewBackups(tx: Tx, { lookupTag, enrolment }: NewBackup, now: number): Promise<void> {
     const { header } = enrolment.manifest.body;
     const held = await this.retained.listHeld(tx, lookupTag, header.ownerKey);
-    const counted = held.filter((row) => occupiesVersionSlot(row.delete_at, header, now));
+    const counted = held.filter((row) => occupiesVersionSlot(row.delete_at, now));
     const backupIds = new Set(counted.map((row) => row.backup_id));
     // A take-over undoes deletions, so a key can hold more backups than it could enrol. It must be able to renew them.
     if (!backupIds.has(header.backupId) && backupIds.size >= LIMITS.backupsPerIdentity) {
       const max = String(LIMITS.backupsPerIdentity);
       throw backupProblem('BACKUPS_TOO_MANY', `an owner key may have at most ${max} backups under one identity`);
     }
-    // Without this limit, a thief's retained versions could push the owner's last one out of her claim.
-    if (held.length < LIMITS.versionsPerIdentity) return;
-    const rows = await this.retained.listManifests(tx, lookupTag, header.ownerKey);
-    const own = rows.filter(
-      ({ manifest }) => parseEnvelopeOf(manifest, 'manifest').body.header.ownerKey === header.ownerKey,
-    );
-    if (own.length < LIMITS.versionsPerIdentity) return;
-    const max = String(LIMITS.versionsPerIdentity);
-    throw backupProblem(
-      'VERSIONS_TOO_MANY',
-      `an owner key may have at most ${max} unerased versions under one identity`,
-    );
   }
 
   /** Counted per owner key, so that a stolen key cannot use up the capacity of the key that a recovery installs. */
@@ -183,7 +171,7 @@ export class StagingAdmissionService {
       if (row.committed_at === null && row.staged_at <= stagingCutoffs(now).withReceipt) return false;
       const { header } = parseEnvelopeOf(manifest, 'manifest').body;
       // Counted against the key that enrolled the version, not the current owner key.
-      return header.ownerKey === ownerKey && occupiesVersionSlot(deleteAt, header, now);
+      return header.ownerKey === ownerKey && occupiesVersionSlot(deleteAt, now);
     });
     if (counted.length < LIMITS.versionsPerBackup) return;
     const freedAt = counted.flatMap((row) => {

@@ -26,16 +26,20 @@ import {
 import { StatementRepository } from '../../statements/statement.repository.js';
 import { BackupRepository, type VersionRow } from '../storage/backup.repository.js';
 import { backupProblem, upgradeNeeded } from '../storage/backup-problems.js';
+import { OwnerRepository } from '../storage/owner.repository.js';
 import { VersionColumnsService } from '../storage/version-columns.service.js';
 import { OwnerRightsService } from './owner-rights.service.js';
 import { PendingRecordService } from '../storage/pending-record.service.js';
-import { QuotaService } from '../storage/quota.service.js';
 import { latestPolicyOf, requireSmallStep } from './sequence-numbers.js';
 
-/** Limits per owner key and backup, because evaluating a claim reads all policies. At most 16 may be pending. */
+/**
+ * Rates, because evaluating a claim reads all policies and the quota refuses none. A total would one day lock her out. The
+ * policies of renewals do not count, since versions have their own rate.
+ */
 const BOUNDS: readonly StatementBound[] = [
-  { per: 'backup', max: 256 },
-  { per: 'backup', max: 16, withinSeconds: LIMITS.ownerChangeSeconds },
+  { per: 'backup', max: 16, withinSeconds: LIMITS.ownerChangeSeconds, sharedOnly: true },
+  { per: 'backup', max: 256, withinSeconds: 365 * 86_400, sharedOnly: true },
+  { per: 'signer', max: 256, withinSeconds: LIMITS.ownerChangeSeconds, sharedOnly: true },
 ];
 
 /**
@@ -59,7 +63,7 @@ export class PolicyHandler implements StatementHandler<'policy'> {
     private readonly federation: FederationService,
     private readonly backups: BackupRepository,
     private readonly rights: OwnerRightsService,
-    private readonly quotas: QuotaService,
+    private readonly owners: OwnerRepository,
     private readonly pending: PendingRecordService,
     private readonly columns: VersionColumnsService,
     private readonly statements: StatementRepository,
@@ -97,7 +101,8 @@ export class PolicyHandler implements StatementHandler<'policy'> {
 
   async apply(tx: Tx, policy: VerifiedStatement<'policy'>): Promise<void> {
     const { text, body } = policy;
-    await this.quotas.reserveForStatement(tx, body.signer.key, text.length);
+    // Never refused: a full quota must not keep her from removing an heir (promise 8).
+    await this.owners.charge(tx, body.signer.key, text.length);
     await this.columns.refresh(tx, body.backupId);
     if (body.plan !== null) await this.pending.addIfUnreadable(tx, { kind: 'backup', id: body.backupId }, policy);
   }

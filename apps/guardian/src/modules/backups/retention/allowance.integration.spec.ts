@@ -89,10 +89,50 @@ describeOnBothEngines('when an owner key has retained versions', (databases) => 
     expect(await codeOf(() => ada.addItem('bo'))).toBe('ok');
   });
 
-  it('stops a key, but not its successor, before a claim could no longer list every version', async () => {
-    await addDeleted(LIMITS.versionsPerIdentity - 2);
-    expect([await renewAfter(7), await renewAfter(7)]).toEqual(['ok', 'VERSIONS_TOO_MANY']);
-    await node.db.write((tx) => updateRows(tx, 'backups', { owner_key: textOf(keyOf('new')) }, {}));
-    expect(await renewAfter(0, 'new')).toBe('ok');
+  it('counts no version that still has a date of erasure in its row', async () => {
+    for (let count = 1; count < LIMITS.versionsPerBackup; count++) await renewAfter(7);
+    await setQuota(2.1);
+    await node.db.write((tx) => tx.execute(`UPDATE backups SET delete_at = delete_at + ${120 * DAY}`));
+    expect(await renewAfter(0)).toBe('ok');
+  });
+
+  it('lets her renew however many versions she has closed', async () => {
+    await addDeleted(LIMITS.backupsPerClaim);
+    expect([await renewAfter(130), await renewAfter(7)]).toEqual(['ok', 'ok']);
+  });
+
+  it('lets her change her conditions, veto and close the backup with a full allowance', async () => {
+    await fillAllowance();
+    await node.db.write((tx) => tx.execute('UPDATE owners SET quota_bytes = 1'));
+    const backupId = idOf(first);
+    const { claim } = await ada.approvedClaim();
+    const policy = { backupId, number: 99, paths: { recovery: { delaySeconds: 99 } }, plan: null, parcelDigests: [] };
+    expect(await codeOf(() => node.sayAs('bo', 'policy', policy))).toBe('ok');
+    expect(await codeOf(() => node.sayAs('bo', 'veto', { claimId: claim.id, backupId }))).toBe('ok');
+    expect(await codeOf(() => node.sayAs('bo', 'deletion', { backupId, nonce: claim.id }))).toBe('ok');
+  });
+
+  it('keeps her backup and its staged renewal in a check-up, whatever else her key holds', async () => {
+    const row = await firstRow();
+    await node.db.write(async (tx) => {
+      for (let at = 0; at < 70; at++) {
+        const closed = { manifest_id: `m${at}`, backup_version: 2 + at, delete_at: 1 };
+        await insertRow(tx, 'backups', { ...row, ...closed });
+      }
+      await insertRow(tx, 'backups', { ...row, manifest_id: 'staged', backup_version: 99, status: 'staged' });
+    });
+    const owned = () => node.backups.listOwned(node.db, textOf(keyOf('bo')));
+    expect((await owned()).map((each) => each.manifest_id)).toContain('staged');
+    await node.db.write(async (tx) => {
+      await updateRows(tx, 'backups', { delete_at: null }, { manifest_id: 'm69' });
+      for (let at = 0; at < 70; at++)
+        await insertRow(tx, 'backups', {
+          ...row,
+          manifest_id: `t${at}`,
+          backup_id: `+${at}`,
+          staged_at: row.staged_at + 1,
+        });
+    });
+    expect((await owned())[0]!.backup_id).toBe(idOf(first));
   });
 });

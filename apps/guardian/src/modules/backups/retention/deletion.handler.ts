@@ -1,5 +1,11 @@
 import { Injectable } from '@nestjs/common';
-import { type ParsedStatement, ProtocolError, type VerifiedStatement, isCoveredBy } from '@wardkeep/protocol/internal';
+import {
+  LIMITS,
+  type ParsedStatement,
+  ProtocolError,
+  type VerifiedStatement,
+  isCoveredBy,
+} from '@wardkeep/protocol/internal';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import {
   type AcceptContext,
@@ -20,7 +26,7 @@ import { OwnerStatementService } from '../policies/owner-statement.service.js';
   event: 'log',
   record: 'backup',
   backupScope: 'to every claim',
-  bounds: [{ per: 'backup', max: 16 }],
+  bounds: [{ per: 'backup', max: 16, withinSeconds: LIMITS.ownerChangeSeconds }],
 })
 export class DeletionHandler implements StatementHandler<'deletion'> {
   constructor(

@@ -42,13 +42,21 @@ export const queries = {
           )
           .as('turn'),
       )
+      .select((eb) =>
+        eb.fn
+          .min('staged_at')
+          .over((over) => over.partitionBy('backup_id'))
+          .as('since'),
+      )
       .where('owner_key', '=', ownerKey)
       .where('status', 'in', LIVE_STATUSES);
     return kysely
       .selectFrom(ranked.as('ranked'))
       .select(columnsOf(BACKUP))
+      .orderBy(sql`case when delete_at is not null then 2 when turn = 1 then 0 else 1 end`)
       .orderBy('turn')
-      .orderBy((eb) => eb.case().when('delete_at', 'is', null).then(0).else(1).end())
+      .orderBy('delete_at', 'desc')
+      .orderBy('since')
       .orderBy('backup_id')
       .limit(limit);
   }),
@@ -170,28 +178,35 @@ export const queries = {
     selectRows('backups', BACKUP).where('lookup_tag', '=', lookupTag).where('status', '=', 'committed').limit(limit),
   ),
 
-  byIdentity: precompile((lookupTag: Uint8Array, ownerKeys: readonly string[] | null, limit: number) => {
-    const ranked = kysely
+  byIdentity: precompile((lookupTag: Uint8Array, ownerKeys: readonly string[] | null) =>
+    selectRows('backups', BACKUP)
+      .where('lookup_tag', '=', lookupTag)
+      .where('status', '=', 'committed')
+      .$if(ownerKeys !== null, (query) => query.where('owner_key', 'in', ownerKeys ?? [])),
+  ),
+
+  ownersByRank: precompile((lookupTags: readonly Uint8Array[], offset: number, limit: number) =>
+    kysely
       .selectFrom('backups as b')
       .leftJoin('owners as o', 'o.owner_key', 'b.owner_key')
-      .selectAll('b')
-      .select(['o.invite_id', 'o.created_at as owner_since'])
-      .select((eb) =>
-        eb.fn
-          .agg('row_number')
-          .over((over) => over.partitionBy('b.owner_key').orderBy('b.committed_at', 'desc').orderBy('b.manifest_id'))
-          .as('turn'),
-      )
-      .where('b.lookup_tag', '=', lookupTag)
-      .where('b.status', '=', 'committed')
-      .$if(ownerKeys !== null, (query) => query.where('b.owner_key', 'in', ownerKeys ?? []));
-    return kysely
-      .selectFrom(ranked.as('ranked'))
-      .select(columnsOf(BACKUP))
-      .orderBy('turn')
-      .orderBy((eb) => eb.case().when('invite_id', 'is', null).then(1).else(0).end())
-      .orderBy('owner_since')
-      .orderBy('manifest_id')
-      .limit(limit);
-  }),
+      .select((eb) => ['b.owner_key', eb.fn.countAll().as('versions')])
+      .where('b.lookup_tag', 'in', lookupTags)
+      .where(UNINDEXED_STATUS, '=', 'committed')
+      .groupBy(['b.owner_key', 'o.invite_id', 'o.created_at'])
+      .orderBy((eb) => eb.case().when('o.invite_id', 'is', null).then(1).else(0).end())
+      .orderBy('o.created_at')
+      .orderBy('b.owner_key')
+      .limit(limit)
+      .offset(offset),
+  ),
+
+  namesakeAt: precompile((backupId: string, position: number) =>
+    kysely
+      .selectFrom('backups')
+      .select('manifest_id')
+      .where('lookup_tag', 'in', liveVersions(backupId).select('lookup_tag'))
+      .where(UNINDEXED_STATUS, '=', 'committed')
+      .limit(1)
+      .offset(position),
+  ),
 };

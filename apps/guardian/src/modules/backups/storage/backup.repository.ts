@@ -31,12 +31,13 @@ const IDS_PER_PAGE = 2000;
 /** Up to this many rows under one identity, loading them all is cheaper than selecting among them. */
 const FEW = 8;
 const OWNER_KEY = { owner_key: 'text' } as const;
+const RANKED = { ...OWNER_KEY, versions: 'integer' } as const;
 const NAMESAKE = { ...OWNER_KEY, lookup_tag: 'blob' } as const;
 const HAND_OVER = { ...OWNER_KEY, signer_key: 'text', text: 'text' } as const;
 
-/** Gives the owner keys to which a long list is restricted. */
+/** Gives the owner keys to which a long list is restricted; null for all. */
 export interface OwnerFilter {
-  listKeys(): Promise<readonly string[]>;
+  listKeys(): Promise<readonly string[] | null>;
 }
 
 const committed = kysely.selectFrom('backups').where('status', '=', 'committed');
@@ -62,7 +63,7 @@ export class BackupRepository {
     return reader.first(queries.withNamesake(manifestId), BACKUP);
   }
 
-  /** Live versions of an owner key's backups. Every backup's current version comes before any backup's second one. */
+  /** Live versions of an owner key's backups: current ones from the oldest backup on, then staged ones, then the last closed. */
   listOwned(reader: Reads, ownerKey: string): Promise<BackupRow[]> {
     return reader.all(queries.owned(ownerKey, MAX_OWNED), BACKUP);
   }
@@ -78,21 +79,24 @@ export class BackupRepository {
     return (await reader.all(query.orderBy('owner_key').limit(limit))).map((row) => row.owner_key);
   }
 
-  /**
-   * Committed versions under an identity, oldest first. If there are more than a claim can list, every owner key gets one
-   * place before any gets a second: first keys that enrolled with an invite, then the oldest. An attacker who plants
-   * backups under a victim's name therefore displaces only their own.
-   */
+  /** Committed versions under an identity, oldest first. */
   async listByIdentity(reader: Reads, lookupTag: Uint8Array, filter?: OwnerFilter): Promise<BackupRow[]> {
     let rows = await reader.all(queries.unranked(lookupTag, FEW + 1), BACKUP);
     if (rows.length > FEW)
-      rows = await reader.all(
-        queries.byIdentity(lookupTag, (await filter?.listKeys()) ?? null, LIMITS.backupsPerClaim),
-        BACKUP,
-      );
+      rows = await reader.all(queries.byIdentity(lookupTag, (await filter?.listKeys()) ?? null), BACKUP);
     return rows.sort(
       (a, b) => (a.committed_at ?? 0) - (b.committed_at ?? 0) || (a.manifest_id < b.manifest_id ? -1 : 1),
     );
+  }
+
+  /** The owner keys under some identities, with their numbers of committed versions: invited keys first, then the oldest. */
+  listOwnersByRank(reader: Reads, lookupTags: readonly Uint8Array[], offset: number, limit: number) {
+    return reader.all(queries.ownersByRank(lookupTags, offset, limit), RANKED);
+  }
+
+  /** Whether a backup's names have more committed versions than a page of a claim's list. */
+  async isInCrowd(reader: Reads, backupId: string): Promise<boolean> {
+    return (await reader.all(queries.namesakeAt(backupId, LIMITS.backupsPerClaim))).length > 0;
   }
 
   /** The last versions of an identity's backups that a reshare left behind, and then of those that were deleted. */

@@ -123,18 +123,6 @@ export class QuotaService {
   }
 
   /**
-   * Reserves quota for an owner's statement. It is never refunded, because the statement stays in the log. A key
-   * that a claim installed can be stored without a quota, and gets one with its first payload.
-   *
-   * @throws ProblemError QUOTA_EXCEEDED
-   */
-  async reserveForStatement(tx: Tx, ownerKey: string, bytes: number): Promise<void> {
-    if (!(await this.owners.isKnown(tx, ownerKey))) return;
-    if (!(await this.addBytes(tx, ownerKey, bytes)))
-      throw backupProblem('QUOTA_EXCEEDED', 'statement exceeds the quota of this owner key');
-  }
-
-  /**
    * Takes a larger invite at once, not when the quota is full, so that all guardians do before it expires. Devices
    * present their last invite for ever, so an unusable one is no error.
    */

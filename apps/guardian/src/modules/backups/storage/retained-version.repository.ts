@@ -12,10 +12,8 @@ function committedBy(ownerKey: string) {
   return live.where('manifest_id', 'in', commits.select('manifest_id'));
 }
 
-const heldUnder = (lookupTag: Uint8Array, ownerKey: string) =>
-  live.where('lookup_tag', '=', lookupTag).where('owner_key', '=', ownerKey);
 const selectHeld = precompile((lookupTag: Uint8Array, ownerKey: string) =>
-  heldUnder(lookupTag, ownerKey).select(['backup_id', 'delete_at']),
+  live.where('lookup_tag', '=', lookupTag).where('owner_key', '=', ownerKey).select(['backup_id', 'delete_at']),
 );
 
 /** Accounts for versions that are replaced or deleted, but not yet erased. */
@@ -26,14 +24,11 @@ export class RetainedVersionRepository {
     return reader.all(selectHeld(lookupTag, ownerKey));
   }
 
-  /** The manifests of the same versions. */
-  listManifests(reader: Reads, lookupTag: Uint8Array, ownerKey: string) {
-    return reader.all(heldUnder(lookupTag, ownerKey).select('manifest'));
-  }
-
-  /** The size of a key's versions that have freed their slots. */
+  /** The size of a key's versions that have freed their slots, as `occupiesVersionSlot` decides it. */
   sumFreedBytes(reader: Reads, ownerKey: string, now: number): Promise<number> {
-    const freed = committedBy(ownerKey).where('delete_at', '<=', freedSlotCutoff(now));
+    const freed = committedBy(ownerKey).where((eb) =>
+      eb('delete_at', '<=', freedSlotCutoff(now)).or('delete_at', '>', now),
+    );
     return reader.scalar(freed.select((eb) => eb.fn.coalesce(eb.fn.sum('stored_bytes'), eb.lit(0)).as('n')));
   }
 }

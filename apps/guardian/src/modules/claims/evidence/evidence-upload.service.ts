@@ -50,7 +50,7 @@ export class EvidenceUploadService {
    */
   async add(claimId: string, digest: string, payload: Payload): Promise<void> {
     await this.federation.requireNotDeparted();
-    const snapshot = requireOpenOrApproved(await this.claimStatus.getForClaimant(claimId));
+    const snapshot = requireOpenOrApproved(await this.claimStatus.getForClaimant(claimId, 0));
     const named = (await this.evidence.list(this.db, claimId)).find((each) => each.digest === digest);
     if (named === undefined) throw claimProblem('EVIDENCE_NOT_FOUND', 'the claim lists no evidence with this digest');
     const { size, isHere } = named;

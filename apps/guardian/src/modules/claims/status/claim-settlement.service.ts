@@ -61,6 +61,11 @@ export class ClaimSettlementService implements OnModuleInit {
     return hasMoved;
   }
 
+  /** Queues {@link settle}. Calls that arrive before it runs share it. */
+  settleLater(tx: Tx, claimId: string): Promise<void> {
+    return this.agreedClock.defer(tx, DEFERRED, claimId);
+  }
+
   /** Marks the claim as released, which is permanent. The snapshot must come from the same transaction. */
   async release(tx: Tx, before: ClaimSnapshot, manifestId: string): Promise<void> {
     const snapshot = await this.claimStatus.afterRelease(tx, before, manifestId);

@@ -14,6 +14,7 @@ import {
   type OverrideStatements,
   visibleVersions,
   type ClaimedWill,
+  type ClaimState,
   isWillAtStake,
   itemsAtStake,
   countsIn,
@@ -63,6 +64,8 @@ export interface ClaimContext {
   readonly ballots: ClaimBallots;
   /** A manifest id, if only that version's owner matters. The items of other owners may then be left out. */
   readonly focus?: string | undefined;
+  /** Without a focus: the rank of the first owner key, if one page of owners is enough. */
+  readonly from?: number | undefined;
 }
 
 /** A claim's status at one moment, derived from the statements that this node knows. */
@@ -71,6 +74,22 @@ export interface ClaimSnapshot extends ClaimContext, Omit<DerivedClaim, 'version
   readonly wills: readonly WillSnapshot[];
   /** Manifest ids of the versions omitted from `backups` because their manifest or a policy is damaged here. */
   readonly damaged: readonly string[];
+  /** The `from` of the next page of owners; null if there is none. */
+  readonly nextFrom: number | null;
+}
+
+/**
+ * The state of a claim of which only a page of owners was derived. Their vetoes and their waits do not end it for the owners
+ * on other pages, so its end is the stored one, which was derived from all of them.
+ */
+export function withEndOfAllPages(state: ClaimState, claim: ClaimRow): ClaimState {
+  const isApproved = state.approvedAt !== null;
+  const endsByItems = state.status === 'vetoed' || (state.status === 'expired' && isApproved);
+  return {
+    ...state,
+    status: endsByItems ? claim.status : state.status,
+    expiresAt: isApproved ? Math.max(state.expiresAt, claim.expires_at) : state.expiresAt,
+  };
 }
 
 /** Finds a guardian's unrevoked approval in the decisive ballot or, as it may have joined since, the current one. */

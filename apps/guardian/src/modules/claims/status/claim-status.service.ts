@@ -24,7 +24,7 @@ import { ClaimNameRepository } from '../claim-name.repository.js';
 import { claimProblem } from '../claim-problems.js';
 import { ClaimRepository, type ClaimRow } from '../claim.repository.js';
 import { ClaimFactsService } from './claim-facts.service.js';
-import type { ClaimSnapshot, KnownFacts, ClaimContext } from './claim-snapshot.js';
+import { type ClaimSnapshot, type KnownFacts, type ClaimContext, withEndOfAllPages } from './claim-snapshot.js';
 import { releaseRecordOf } from '../../backups/storage/item-records.js';
 import { OwnerRecordService } from './owner-record.service.js';
 import { isWill } from '../../backups/storage/stored-backup.js';
@@ -50,7 +50,7 @@ interface NamedBackup {
 }
 
 type OwnRecord = Awaited<ReturnType<ClaimStatusService['readRecord']>>;
-type Records = Omit<OwnRecord, 'filter'> & { readonly identity: StoredIdentity };
+type Records = OwnRecord & { readonly identity: StoredIdentity };
 
 /**
  * Loads a claim's records and calls the protocol's `deriveClaim`. It needs only a few small reads, so it can run inside
@@ -110,12 +110,16 @@ export class ClaimStatusService {
    * Like {@link get}, but looks up no backup until the claim is approved, so that neither the response nor its timing
    * reveals whether one exists.
    *
+   * @param from - As {@link ClaimContext.from}.
    * @throws ProblemError CLAIM_NOT_FOUND
    */
-  async getForClaimant(claimId: string): Promise<ClaimSnapshot> {
+  async getForClaimant(claimId: string, from?: number): Promise<ClaimSnapshot> {
     const [claim, facts] = await together([this.getClaim(claimId), this.facts.of(this.db, claimId)]);
     const before = await this.snapshotOf(this.db, { ...claim, lookup_tag: null }, facts);
-    return before.state.approvedAt === null ? { ...before, claim } : this.snapshotOf(this.db, claim, facts);
+    const { membership, ballots } = before;
+    return before.state.approvedAt === null
+      ? { ...before, claim }
+      : this.#derive(this.db, { membership, claim, facts, ballots, from });
   }
 
   /**
@@ -139,6 +143,8 @@ export class ClaimStatusService {
       facts,
       ballots: ballotsOf(facts.votes, facts.vouches, membership),
       focus,
+      // Anyone can open a claim. Until a guardian admits it, it warns nobody and opens nothing, so it may cost only a page.
+      from: facts.admittedAt === null ? 0 : undefined,
     });
   }
 
@@ -162,11 +168,11 @@ export class ClaimStatusService {
    * Lists the backups under all of a claim's names that have a path for it. Owners are warned, and can veto, before
    * guardians have agreed on the names of a deceased.
    */
-  async listNamed({ claim, facts, membership, focus }: ClaimContext): Promise<NamedBackup[]> {
+  async listNamed({ claim, facts, membership, ...owners }: ClaimContext): Promise<NamedBackup[]> {
     const { kind, opened_at: openedAt } = claim;
     const names = this.kinds.get(kind).indexesNames ? await this.names.list(this.db, claim.claim_id) : [claim];
     const tags = names.flatMap(({ lookup_tag: tag }) => (tag === null ? [] : [tag]));
-    const filter = focus === undefined ? undefined : this.owners.focusOn(this.db, tags, focus);
+    const filter = this.owners.selectFor(this.db, tags, owners);
     const rows = await this.owners.listVersions(this.db, tags, filter);
     const vetoes = await this.owners.placeVetoes(this.db, facts.vetoes, rows);
     const stored = await this.owners.read(this.db, rows, kind, vetoes.length > 0 ? tags : [], filter);
@@ -186,10 +192,10 @@ export class ClaimStatusService {
 
   /** Loads a claim's own record, with the names and versions that it covers. */
   async readRecord(reader: Reads, context: ClaimContext) {
-    const { claim, facts, ballots, membership, focus } = context;
+    const { claim, facts, ballots, membership } = context;
     const kind = this.kinds.get(claim.kind);
     const tags = claim.lookup_tag === null ? [] : ((await kind.listTags?.(reader, context)) ?? [claim.lookup_tag]);
-    const filter = focus === undefined ? undefined : this.owners.focusOn(reader, tags, focus);
+    const filter = this.owners.selectFor(reader, tags, context);
     const rows = await this.owners.listVersions(reader, tags, filter);
     const own = this.federation.findSelf(membership.current);
     const self = own === null ? null : parseGuardianIndex(own.index);
@@ -253,8 +259,8 @@ export class ClaimStatusService {
   }
 }
 
-function snapshotFrom(context: ClaimContext, { record, rows, self, identity }: Records): ClaimSnapshot {
-  const { membership, claim, facts, ballots, focus } = context;
+function snapshotFrom(context: ClaimContext, { record, rows, self, identity, filter }: Records): ClaimSnapshot {
+  const { membership, claim, facts, ballots, focus, from } = context;
   const { damaged, locked, now } = identity;
   const { versions, wills, state, ballot, tally } = deriveClaim(
     damaged.length === 0
@@ -273,7 +279,9 @@ function snapshotFrom(context: ClaimContext, { record, rows, self, identity }: R
     });
   };
   const items = { backups: withRows(versions), wills: withRows(wills) };
-  return { membership, claim, facts, ballots, focus, state, ballot, tally, damaged, ...items };
+  const isPage = focus === undefined && filter?.wasUsed === true;
+  const page = { from, nextFrom: filter?.nextFrom ?? null, state: isPage ? withEndOfAllPages(state, claim) : state };
+  return { membership, claim, facts, ballots, focus, ballot, tally, damaged, ...page, ...items };
 }
 
 const backupIdsOf = (rows: readonly BackupRow[]): string[] => [...new Set(rows.map((row) => row.backup_id))];

@@ -25,6 +25,7 @@ import { FederationService } from '../../membership/federation.service.js';
 import { StatementRepository, type StatementRow } from '../../statements/statement.repository.js';
 import { isUnreadable, itemRecordOf, ownerActOf, findDropped } from '../../backups/storage/item-records.js';
 import { groupByBackup, isRowIntact } from '../../backups/storage/stored-backup.js';
+import type { ClaimContext } from './claim-snapshot.js';
 import { OverrideRecordService } from './override-record.service.js';
 import { OwnerFocus } from './owner-focus.js';
 
@@ -54,7 +55,13 @@ export class OwnerRecordService {
   ) {}
 
   focusOn(reader: Reads, tags: readonly Uint8Array[], manifestId: string): OwnerFocus {
-    return new OwnerFocus(this.backups, this.histories, reader, tags, manifestId);
+    return new OwnerFocus(this.backups, this.histories, reader, tags, { manifestId });
+  }
+
+  /** The owners that a claim's context asks for; undefined for all. */
+  selectFor(reader: Reads, tags: readonly Uint8Array[], { focus, from }: Pick<ClaimContext, 'focus' | 'from'>) {
+    if (focus !== undefined) return this.focusOn(reader, tags, focus);
+    return from === undefined ? undefined : new OwnerFocus(this.backups, this.histories, reader, tags, { from });
   }
 
   /** The committed versions under any of a person's names. */

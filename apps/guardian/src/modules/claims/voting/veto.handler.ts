@@ -39,6 +39,8 @@ export class VetoHandler implements StatementHandler<'veto'> {
   }
 
   async apply(tx: Tx, { body }: VerifiedStatement<'veto'>): Promise<void> {
-    await this.settlement.settle(tx, body.claimId);
+    // Each of thousands of planted backups can veto, and an update reads them all. No release goes by the stored status.
+    if (await this.backups.isInCrowd(tx, body.backupId)) await this.settlement.settleLater(tx, body.claimId);
+    else await this.settlement.settle(tx, body.claimId);
   }
 }
