@@ -6,7 +6,7 @@ import { createServer, type Socket } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import type { ClientContext } from '@wardkeep/client/internal';
 import type { Browser, Page } from 'playwright-core';
-import { caseOn, claimAs, enrolPerson, type TestClaim, untilReleasable } from '../e2e/support/claims/index.js';
+import { approveOn, caseOn, claimAs, enrolPerson, type TestClaim } from '../e2e/support/claims/index.js';
 import { destroy, rebuild, reunite, saveShareFile } from '../e2e/support/fire.js';
 import {
   acceptAll,
@@ -93,24 +93,28 @@ beforeAll(async () => {
   owner = await enrolPerson(federation);
   kit = kitCode(federation.plainInvite(), owner.identity);
   letter = letterCode(federation.plainInvite(), DEAD, HEIR);
-  recovery = await claimAs(federation, owner.identity, { approvedBy: [1, 2, 3] });
-  await untilReleasable(recovery);
+  recovery = await claimAs(federation, owner.identity);
   inheritance = await claimEstate(federation, HEIR);
-  const { claimId } = inheritance;
-  for (const index of [1, 2, 3]) await approveHeirs(federation, index, claimId, { dead: DEAD, heir: HEIR, date: DIED });
-  for (const index of [1, 2, 3]) {
-    await waitFor('the backup', async () => (await caseOn(federation, index, claimId)).backups.length > 0);
-    await matchHeirs(federation, index, claimId, [left], [claimId]);
-  }
   returned = federation.nodes.slice(0, 3);
-  for (const index of [1, 2, 3])
-    await waitFor('the wait to end', async () => (await caseOn(federation, index, claimId)).progress.stage === 'ready');
   await addOperator(federation.at(1));
   const files = [];
   for (const node of returned) files.push(await saveShareFile(node));
   await destroy(federation.nodes);
   for (const [at, node] of returned.entries()) await rebuild(node, files[at]!);
   await reunite(returned);
+  // Approvals from before the fire would not outlast the restart.
+  await approveOn(returned, recovery, owner.identity);
+  const { claimId } = inheritance;
+  for (const index of [1, 2, 3]) await approveHeirs(federation, index, claimId, { dead: DEAD, heir: HEIR, date: DIED });
+  for (const index of [1, 2, 3]) {
+    await waitFor('the backup', async () => (await caseOn(federation, index, claimId)).backups.length > 0);
+    await matchHeirs(federation, index, claimId, [left], [claimId]);
+  }
+  for (const index of [1, 2, 3])
+    await waitFor(
+      'the certificate',
+      async () => (await caseOn(federation, index, claimId)).progress.stage === 'waiting',
+    );
   await restartWaits(returned[0]!);
 }, 240_000);
 afterAll(async () => {

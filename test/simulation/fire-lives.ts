@@ -20,7 +20,7 @@ import {
 } from './fire-steps.js';
 import { concludeClaims } from './random-life.js';
 import type { Script } from './run-life.js';
-import { addWill, enrol, enrolWill, inherit, on, replace, script, terms, veto, wait } from './script-steps.js';
+import { addWill, approve, enrol, enrolWill, inherit, on, replace, script, terms, veto, wait } from './script-steps.js';
 import { until } from './world/federation.js';
 
 export const FIRE_LIVES: Readonly<Record<string, Script>> = {
@@ -40,9 +40,10 @@ export const FIRE_LIVES: Readonly<Record<string, Script>> = {
     restartWaits,
     shows('releases-paused', 0),
     isMailed('ada.1.', 'please repeat'),
+    isMailed('', 'approve your claim again'),
+    approve('Ada'),
     isMailed('ada.1.', 'believe that you have died'),
     wait(6),
-    isMailed('', 'has started again'),
     wait(2),
     wait(20),
     veto('Ada'),
@@ -59,6 +60,7 @@ export const FIRE_LIVES: Readonly<Record<string, Script>> = {
     isTold('waiting'),
     wait(25),
     restartWaits,
+    approve('Ada'),
     wait(5),
     save(),
     burn,
@@ -66,6 +68,7 @@ export const FIRE_LIVES: Readonly<Record<string, Script>> = {
     restoreInTurn(1),
     wait(3),
     restartWaits,
+    approve('Ada'),
     restoreInTurn(1),
     replace(2),
     claim('Ben'),
@@ -86,6 +89,8 @@ export const FIRE_LIVES: Readonly<Record<string, Script>> = {
     isTold(''),
     burn,
     restartWaits,
+    approve('Ada'),
+    approve('Ben'),
     on('Ada', the.checkUp),
     veto('Ada'),
     on('Ada', the.renew, terms()),
@@ -108,6 +113,7 @@ export const FIRE_LIVES: Readonly<Record<string, Script>> = {
     wait(1),
     shows('releases-paused', 3),
     restartWaits,
+    approve('Ada'),
     wait(6),
     wait(2),
     concludeClaims,
@@ -122,15 +128,17 @@ export const FIRE_LIVES: Readonly<Record<string, Script>> = {
     save(),
     burn,
     restartWaits,
+    approve('Ada'),
     wait(2),
     replace(2),
     save(),
     burn,
     shows('releases-paused', 3),
     restartWaits,
+    approve('Ada'),
     isMailed('ada.1.', 'please repeat'),
     wait(6),
-    isMailed('', 'has started again'),
+    isMailed('', 'approve your claim again'),
     concludeClaims,
   ),
   'fire-forgets-check-in': script(
@@ -167,6 +175,7 @@ export const FIRE_LIVES: Readonly<Record<string, Script>> = {
     wait(2),
     shows('releases-paused', 4),
     restartWaits,
+    approve('Ada'),
     isMailed('ada.1.', 'please repeat'),
     wait(6),
     wait(2),
@@ -182,6 +191,7 @@ export const FIRE_LIVES: Readonly<Record<string, Script>> = {
     // The guardian that was spared cannot release alone, and is told so too.
     shows('releases-paused', 3),
     restartWaits,
+    approve('Ada'),
     wait(6),
     wait(2),
     concludeClaims,
@@ -212,6 +222,7 @@ export const FIRE_LIVES: Readonly<Record<string, Script>> = {
     wait(10),
     takeOverWill('now'),
     restartWaits,
+    approve('Ada'),
     takeOverWill('now'),
     takeOverWill('after'),
   ),
@@ -348,6 +359,7 @@ export const FIRE_LIVES: Readonly<Record<string, Script>> = {
     save(1),
     burn,
     restartWaits,
+    approve('Ada'),
     drop,
     () => passMinutes(2),
     isTold('expired'),
@@ -361,6 +373,7 @@ export const FIRE_LIVES: Readonly<Record<string, Script>> = {
     save(),
     burn,
     restartWaits,
+    approve('Ada'),
     (life) => life.federation.takeOffline(life.federation.guardians[2]!),
     (life) => beginReshare(life, 1, 'done', { isForTheft: true }),
     () => passMinutes(2),

@@ -3,7 +3,16 @@
 import { describeWith } from '../../support/prerequisites.js';
 import { writeFile } from 'node:fs/promises';
 import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
-import { changeOwnerContact, checkUp, commitRenewal, inviteVia, join, recover, veto } from '@wardkeep/client/internal';
+import {
+  claimStatus,
+  changeOwnerContact,
+  checkUp,
+  commitRenewal,
+  inviteVia,
+  join,
+  recover,
+  veto,
+} from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { encodeRescueSheet, LIMITS } from '@wardkeep/protocol/internal';
 import {
@@ -175,11 +184,13 @@ describeWith(['rclone'], 'when all nodes are destroyed after a year', () => {
     }
   });
 
-  it('gives nothing to the claim whose veto was forgotten, and warns the owner again', async () => {
+  it('gives nothing to the claim whose veto was forgotten, voids its approvals, and warns the owner of new ones', async () => {
     await join(impostor.device, inviteVia(kit, guardians[0]!.url));
     expect(await failureOf(recover(impostor.device, owners[1]!))).toBe('NotApprovedError NOT_APPROVED');
     for (const { folder } of guardians) await mustSucceed('guardian', 'restart-all-waits', '--dir', folder);
     expect(await failureOf(recover(impostor.device, owners[1]!))).toBe('NotApprovedError NOT_APPROVED');
+    expect(await claimStatus(impostor.device)).toMatchObject({ status: 'open', approvals: [], voidedBy: 'restart' });
+    await approveOn(guardians, impostor, owners[1]!.identity);
     await untilWarned(1, [APPROVED]);
   });
 

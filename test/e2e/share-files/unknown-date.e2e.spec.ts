@@ -5,14 +5,7 @@ import { claimStatus, clientContext, exportPlainState, importState, inviteVia, j
 import { fileStore } from '@wardkeep/client/node';
 import { writeFile } from 'node:fs/promises';
 import { type GuardianNode, RunningFederation, waitFor } from '../harness/index.js';
-import {
-  claimAs,
-  enrolPerson,
-  type Person,
-  SharedTime,
-  type TestClaim,
-  untilReleasable,
-} from '../support/claims/index.js';
+import { approveOn, claimAs, enrolPerson, type Person, SharedTime, type TestClaim } from '../support/claims/index.js';
 import { destroy, rebuild, reunite, saveShareFile } from '../support/fire.js';
 import { MailInbox } from '../support/mail-inbox.js';
 import { mustSucceed, wardkeepText } from '../support/wardkeep.js';
@@ -58,15 +51,18 @@ beforeAll(async () => {
   owner = await enrolPerson(federation);
   claim = await claimAs(federation, owner.identity, {
     device: await time.device(),
-    approvedBy: [1, 2, 3],
     contact: CLAIMANT,
   });
-  await untilReleasable(claim);
+  for (const node of returned) await waitFor('the claim', async () => (await node.get('/admin/v1/cases')).cases[0]);
   const files = [];
   for (const node of returned) files.push(await saveShareFile(node));
   await destroy(federation.nodes);
   for (const [at, node] of returned.entries()) await rebuild(node, files[at]!);
   await reunite(returned);
+  // Approvals from before the fire would not outlast the restart.
+  await approveOn(returned, claim, owner.identity);
+  await join(claim.device, inviteVia(federation.plainInvite(), returned[0]!.url));
+  await waitFor('the delay to end', async () => (await claimStatus(claim.device)).backups[0]);
   // Only the guardian whose own wait has a date can send mail.
   await inbox.serve(returned[0]!);
   await restartWaits(returned[0]!);

@@ -37,4 +37,4 @@ export function addAfterRestoreCommands(group: Command, session: Session): void 
 const restartLine = ({ restartedAt }: AfterRestoreResponse): string =>
   restartedAt === null
     ? 'This node is not paused, so no waiting period was restarted.'
-    : `Every waiting period started again at ${formatTime(restartedAt)}, and lasts at least seven days from then.`;
+    : `Every waiting period started again at ${formatTime(restartedAt)}, and lasts at least seven days from then. Open claims need new approvals.`;
