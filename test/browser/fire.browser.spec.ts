@@ -11,6 +11,7 @@ import { RunningFederation } from '../e2e/harness/index.js';
 import { type S3StandIn, startS3StandIn } from '../e2e/harness/s3-stand-in.js';
 import { startWebdav, type StorageServer } from '../e2e/harness/storage-servers.js';
 import {
+  approveOn,
   claimAs,
   enrolPerson,
   failureOf,
@@ -216,6 +217,11 @@ describeWith(['rclone'], 'when every node of a 3-of-4 federation burns, and one 
       await ada.review('restarted-alone');
       for (const friend of [ben, chen]) await friend.tap('Restart all waits');
       for (const friend of back) await friend.sees('Restart all waits · done', JOBS_MS);
+      await approveOn(
+        back.map(({ node }) => node),
+        claim,
+        owner.identity,
+      );
       await expectAnswer('Nothing opens before');
     },
     LONG_MS,

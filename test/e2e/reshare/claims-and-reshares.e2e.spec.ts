@@ -124,7 +124,7 @@ describe('when a reshare removes three of five guardians that had voted, and add
         (await node.get(`/admin/v1/cases/${claimId}`)) as { status: string; approvals: number };
       for (const node of present()) {
         const find = () => shown(collecting, node).catch(ignoreCodes('CLAIM_NOT_FOUND'));
-        await waitFor('the vote of who stays', async () => (await find())?.approvals === 1);
+        expect(await waitFor('the claim', find)).toMatchObject({ approvals: 0, voidedBy: 'lower-quorum' });
         expect(await shown(waiting, node)).toMatchObject({ status: 'approved', approvals: 3 });
         expect(await shown(rejected, node)).toMatchObject({ status: 'rejected' });
       }
@@ -146,8 +146,10 @@ describe('when a reshare removes three of five guardians that had voted, and add
     expect(await failureOf(approve(federation, 5, collecting.claimId, person.identity))).toMatch(/FEDERATION_MOVED/);
   });
 
-  it('releases after the original delay, and lets a partly approved claim reach its quorum', async () => {
+  it('releases after the original delay, and lets a partly approved claim reach the lower quorum with new votes', async () => {
     await approve(federation, 2, collecting.claimId, person.identity);
+    expect(await claimStatus(collecting.device)).toMatchObject({ approvals: [2], voidedBy: 'lower-quorum' });
+    await approve(federation, 1, collecting.claimId, person.identity);
     await waitFor('the certificate', async () => (await statusOf(collecting)) === 'approved');
     newcomer.shiftClock(time.shiftMs + DAY + MINUTE);
     await time.pass(DAY + MINUTE);

@@ -98,7 +98,6 @@ it('mails the claimant their names, and no date', async () => {
 });
 
 it('keeps the lower bound in the released field, which moves on with the clock', async () => {
-  await join(claim.device, inviteVia(federation.plainInvite(), returned[0]!.url));
   const before = await claimStatus(claim.device);
   await time.pass(3 * DAY);
   const after = await claimStatus(claim.device);
