@@ -69,6 +69,16 @@ describe('when her tab stays on the success, and someone else recovers her only 
     await sees('Renewing does not take it back.');
   });
 
+  it('ends the warning once she says that she has moved her funds', async () => {
+    await steps.goHome(page);
+    await steps.goToPath(page, '/backups');
+    await press('I have moved them');
+    await expect(page.getByText('move your funds to a new wallet')).toBeDetached();
+    await page.reload();
+    await sees('My backups');
+    await expect(page.getByText('move your funds to a new wallet')).toBeDetached();
+  });
+
   it('says that a second backup under a corrected name leaves the first under the old one', async () => {
     await steps.goHome(page);
     await steps.goToPath(page, '/protect');

@@ -110,6 +110,26 @@ describe('when heirs claim the inheritance of a living owner', () => {
     await expectText('Se entregó una copia como herencia');
   });
 
+  it('asks who taps “Check in” during the claim, and stops it only for her', async () => {
+    const identity = newIdentity();
+    await newOwner(identity);
+    const { claimId } = await claimOf(identity);
+    const status = async () => (await federation.at(1).get(`/admin/v1/cases/${claimId}`)).status;
+    await goToPath(page, '/backups');
+    const question = page.getByRole('alert', { name: /^Are you / });
+    await page.getByRole('button', { name: 'Check in' }).click();
+    await expect(question).toBeVisible();
+    await look('are-you');
+    await question.getByRole('button', { name: 'No, I am someone else' }).click();
+    await expectText('Nothing was sent, and the claim goes on.');
+    expect(await status()).not.toBe('vetoed');
+    await page.getByRole('button', { name: 'Check in' }).click();
+    await question.getByRole('button', { name: 'Yes, stop the claim' }).click();
+    await page.getByRole('button', { name: 'Yes, go ahead' }).click();
+    await expectText('You checked in on');
+    expect(await status()).toBe('vetoed');
+  });
+
   it('asks the owner to check in after a death notice', async () => {
     const identity = newIdentity();
     await newOwner(identity);

@@ -12,6 +12,7 @@ const reviewer = new Reviewer();
 const pages = {} as Record<'owner' | 'claimant', Page>;
 let browser: Browser;
 let federation: RunningFederation;
+let impostorId: string;
 
 beforeAll(async () => {
   [browser, federation] = await Promise.all([
@@ -20,6 +21,7 @@ beforeAll(async () => {
   ]);
   const { nodes } = federation;
   const owner = await enrolPerson(federation);
+  ({ claimId: impostorId } = await claimAs(federation, owner.identity, { approvedBy: [1] }));
   await forgetInFire(federation, async () => {
     await untilStage(nodes, await agreeAll(nodes, { reason: 'routine' }), 'done');
     await checkUp(owner.device);
@@ -36,7 +38,7 @@ afterAll(async () => {
 }, 30_000);
 
 it.each([
-  ['owner', 'you cannot see or stop a claim here'],
+  ['owner', 'you cannot see claims here'],
   ['claimant', 'Start a new one in another browser'],
 ] as const)('tells the %s to call a guardian, and does not blame the connection', async (reader, advice) => {
   const page = pages[reader];
@@ -47,5 +49,19 @@ it.each([
   await reviewer.look(page, `forgotten-reshare-${reader}`);
   await page.getByLabel('Language').selectOption('es');
   expect(await findUntranslated(page)).toEqual([]);
+  expect(reviewer.faults).toEqual([]);
+});
+
+it('sends her veto from the link in a warning, and calls it unconfirmed also after a reload', async () => {
+  const page = pages.owner;
+  await page.getByLabel('Idioma').selectOption('en');
+  await goToPath(page, `/backups?claim=${impostorId}&from=warning`);
+  await page.getByRole('button', { name: 'Stop this claim' }).click();
+  await page.getByRole('button', { name: 'Yes, go ahead' }).click();
+  await expect(page.getByText('Sent, but not confirmed.')).toBeVisible();
+  expect((await federation.at(2).get(`/admin/v1/cases/${impostorId}`)).status).toBe('vetoed');
+  await page.reload();
+  await expect(page.getByText('A claim may not be stopped yet')).toBeVisible();
+  await reviewer.look(page, 'forgotten-reshare-veto');
   expect(reviewer.faults).toEqual([]);
 });

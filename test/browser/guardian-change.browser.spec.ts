@@ -124,7 +124,7 @@ describe('when a check-up fails because the config has changed', () => {
     const split = alert('Your guardians contradict each other');
     await split.getByText('Details', { exact: true }).click();
     const text = await split.innerText();
-    expect(text).toContain('or stop claims');
+    expect(text).toContain('you can still stop or pause a claim');
     expect(text).toContain('Call guardians you know');
     expect(text).toContain(message);
     await reviewInBothLanguages('backups-federation-split');

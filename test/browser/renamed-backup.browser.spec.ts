@@ -1,7 +1,7 @@
 // @tier full
 /** The lost phone renames the second of two backups while the owner recovers the first. */
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
-import { claimStatus, commitRenewal, finishRecovery, recover } from '@wardkeep/client/internal';
+import { claimStatus, commitRenewal, confirmOwnClaim, finishRecovery, recover } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import type { Browser } from 'playwright-core';
 import {
@@ -46,6 +46,7 @@ beforeAll(async () => {
   await untilApproved(federation, claim, [1, 2, 3], 2);
   const recovered = await recover(claim.device, { memorable, backup: first.backupId });
   const secrets = [{ label: 'wallet', kind: 'bip39', bytes: SecretBytes.from(utf8('legal winner')) }];
+  await confirmOwnClaim(device, claim.claimId);
   await commitRenewal(device, { backupId, identity: { ...identity, surname: 'Okafor' }, memorable, secrets });
   await finishRecovery(claim.device, recovered);
 });

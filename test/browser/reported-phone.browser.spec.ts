@@ -72,7 +72,9 @@ it('tells an owner and an heir that their claims are disputed, and what comes ne
 it('says that a refused backup changed nothing, and saves it with a new key', async () => {
   const her = await robbedOwner(federation, time);
   await client.checkIn(her.phone, her.backupId);
-  await her.report(await her.claim());
+  const claim = await her.claim();
+  await her.report(claim);
+  await client.confirmOwnClaim(her.phone, claim.claimId);
   const page = await open(her.phone, '/backups');
   await expectScreen(page, /key is reported stolen/, 'backups-reported');
   await goToPath(page, '/protect');

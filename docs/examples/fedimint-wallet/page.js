@@ -7,6 +7,7 @@ const BLOCKED =
 
 export function describeError(error) {
   if (error.code === 'OWNER_KEY_OVERRIDDEN') return `Nothing was changed. ${BLOCKED}`;
+  if (error.code === 'CLAIM_OPEN') return 'Someone is claiming your backup. Stop the claim, or say that it is yours.';
   if (String(error).includes('another open Access Handle')) return 'This wallet is open in another tab.';
   // Fedimint's SDK rejects with strings.
   if (typeof error === 'string') return `Fedimint: ${error}`;
@@ -65,6 +66,7 @@ const NOTICES = {
     'Another device has restored this wallet. If it is yours, keep this one until you see your money there, and spend from only one. If not, move your money.',
   overridden: BLOCKED,
   released: 'Someone has opened your backup. Unless that was you, move your money.',
+  'veto-pending': 'Your guardians have not confirmed that you stopped a claim. Call them today.',
   'death-notice': 'Someone has reported your death.',
   deleted: 'Another device has deleted your backup. Unless that was you, move your money.',
   replaced: 'Another device has changed your backup.',

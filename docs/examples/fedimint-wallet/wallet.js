@@ -95,6 +95,12 @@ function noticeItem(notice) {
           ? 'The claim is not stopped. Call your guardians.'
           : 'The claim is stopped.',
     );
+  if (notice.type === 'claim' && notice.kind === 'recovery')
+    offer('That is mine', () => wardkeep.confirmOwnClaim(notice.claimId), 'You can update the backup now.');
+  if (notice.type === 'released') {
+    offer('I have moved them', () => wardkeep.answerRelease(notice.backupId, 'moved'), 'Noted.');
+    offer('That was me', () => wardkeep.answerRelease(notice.backupId, 'mine'), 'Noted.');
+  }
   if (notice.type === 'death-notice')
     offer('I am alive', () => wardkeep.checkIn(notice.backupId, notice.federationId), 'Your guardians were told.');
   if (notice.type === 'choose-conditions')

@@ -4,7 +4,7 @@ import { type Person, textOfDownload } from './tab.js';
 
 /** Reaches the veto from a warning mail in at most two taps, without knowing where the key is, and stops the only open claim. */
 export async function vetoFromMail(owner: Person, mailText: string): Promise<Page> {
-  const link = /http\S+#\/backups/.exec(mailText)?.[0];
+  const link = /http\S+#\/backups\S*/.exec(mailText)?.[0];
   if (link === undefined) throw new Error('the mail has no link to the backups');
   const page = await owner.open(link);
   const veto = page.getByRole('button', { name: 'Stop this claim' });

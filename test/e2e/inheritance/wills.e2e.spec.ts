@@ -97,6 +97,7 @@ it('keeps the claim while a backup that the lost device renewed needs a second, 
   await client.enrol(ada.device, willOf(ada));
   const { device, claimId } = await approvedClaim(ada);
   await client.finishRecovery(device, await client.recover(device, { backup: ada.backupId, memorable }));
+  await client.confirmOwnClaim(ada.device, claimId);
   await client.commitRenewal(ada.device, {
     backupId: other.backupId,
     identity,

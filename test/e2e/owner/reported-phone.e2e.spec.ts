@@ -155,7 +155,9 @@ it.each([0, 8])(
     );
     const { phone, identity, backupId } = her;
     await client.checkIn(phone, backupId);
-    await her.report(await her.claim());
+    const claim = await her.claim();
+    await her.report(claim);
+    await client.confirmOwnClaim(phone, claim.claimId);
     await time.pass(days * DAY);
     const request = { identity, memorable, secrets: secretsOf('new seed') };
     await expect(client.enrol(phone, request)).rejects.toMatchObject(REFUSED);

@@ -218,6 +218,8 @@ const EXEMPT: readonly OperationName[] = [
   'restoreWallet',
   // Combines `fetchConditions` and `changePolicy`.
   'chooseConditions',
+  // Calls `veto` for each backup.
+  'vetoFromWarning',
   // Only advice, after an enrolment has failed in the current epoch.
   'canEnrolWithoutSpare',
   // Only advice, for a device that has just joined.
@@ -225,7 +227,9 @@ const EXEMPT: readonly OperationName[] = [
   // Has a test of its own below.
   'listUnreachableGuardians',
   'checkWebAssembly',
+  'answerRelease',
   'confirmMail',
+  'confirmOwnClaim',
   'dropClaim',
   'dropEnrolment',
   'exportPlainState',

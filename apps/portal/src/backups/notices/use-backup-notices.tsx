@@ -25,9 +25,12 @@ export function useBackupNotices(federations: readonly FederationView[], overvie
   const results = useChecked(federations);
   const isSettled = results.length > 0 && results.every(({ found, error }) => found !== undefined || error !== null);
   const isListed = results.some(({ found }) => found?.claims.some(({ claimId }) => claimId === linked));
+  const isReplaced = results.every(({ found }) => found?.backups.every(({ takenOver }) => takenOver !== null));
   // She may know of a claim that the check-up cannot show.
   const isBlind =
-    linked === null ? results.some(({ found }) => haveOtherKeys(found?.outcomes ?? [])) : isSettled && !isListed;
+    linked === null
+      ? results.some(({ found }) => haveOtherKeys(found?.outcomes ?? []))
+      : isSettled && !isListed && !isReplaced;
   const notices = results.flatMap((checked): Notice[] => {
     const { federation, found, error } = checked;
     const id = federation.federationId;

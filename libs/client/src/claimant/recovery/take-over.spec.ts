@@ -12,7 +12,7 @@ import {
 } from '@wardkeep/protocol/internal';
 import { drop, EPOCHS, problem, type Fault } from '@wardkeep/testing';
 import { changePolicy } from '../../owner/change-policy.js';
-import { checkIn } from '../../owner/check-in.js';
+import { sendCheckIn } from '../../owner/check-in.js';
 import { changeState, readState, type DeviceStore } from '../../core/index.js';
 import { deviceOf } from '../../federation/epoch-transition.fixture.js';
 import { openOwnBackup, ownerStatementFields } from '../../owner/owner-statement.js';
@@ -77,7 +77,7 @@ describe.each(EPOCHS)('when a recovered backup is taken over in %s', (_name, bui
     );
     const recentStatements = Array.from({ length: 64 }, () => old.text);
     await changeState(device, (state) => ({ ...state, backups: [{ ...stored!, recentStatements }] }));
-    await checkIn(device, backupId);
+    await sendCheckIn(device, backupId);
     const plan = withOwnerContact(EMPTY_PLAN, { mail: 'anna@example.org' });
     await changePolicy(device, { backupId, paths: { recovery: {} }, plan });
 
