@@ -247,6 +247,7 @@ export * from './statements/backups.js';
 export * from './statements/claims.js';
 export * from './statements/conflict.js';
 export * from './statements/envelope.js';
+export * from './statements/erasure.js';
 export * from './statements/fields.js';
 export * from './statements/inheritance.js';
 export * from './statements/membership.js';

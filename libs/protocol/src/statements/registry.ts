@@ -2,6 +2,7 @@
 import type * as z from 'zod';
 import * as backups from './backups.js';
 import * as claims from './claims.js';
+import * as erasure from './erasure.js';
 import * as inheritance from './inheritance.js';
 import * as membership from './membership.js';
 import * as rehearsal from './rehearsal.js';
@@ -52,8 +53,8 @@ export const STATEMENT_SCHEMAS = Object.freeze({
   health: backups.health,
   'check-in': backups.checkIn,
   deletion: backups.deletion,
-  'erasure-request': backups.erasureRequest,
-  erasure: backups.erasure,
+  'erasure-request': erasure.erasureRequest,
+  erasure: erasure.erasure,
   claim: claims.claim,
   admission: claims.admission,
   evidence: claims.evidence,

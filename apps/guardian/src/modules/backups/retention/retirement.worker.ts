@@ -7,7 +7,7 @@ import { RetirementService } from './retirement.service.js';
 const RETRY_MS = 10 * 60_000;
 const DAY_MS = 86_400_000;
 
-type SweepTask = (now: number, signal: AbortSignal) => Promise<void>;
+type SweepTask = (now: number, signal: AbortSignal) => Promise<unknown>;
 
 /**
  * Erases what is due, but only as of a time at which this node was in sync with a quorum. A node that was offline or

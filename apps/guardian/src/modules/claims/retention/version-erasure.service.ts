@@ -35,7 +35,7 @@ export class VersionErasureService {
     @Inject(LOG) private readonly log: Log,
     worker: RetirementWorker,
   ) {
-    worker.onSweep(async (now, signal) => void (await this.sweep(now, signal)));
+    worker.onSweep((now, signal) => this.sweep(now, signal));
   }
 
   /**
