@@ -5,16 +5,21 @@ import { register } from 'node:module';
 import { parseArgs } from 'node:util';
 import type { EndingName } from './endings.js';
 import type { Outcome } from './search.js';
+import { CHANCE, listGrown, QUICK, SEEDED } from './shares.js';
 import { Tally } from './tally.js';
 
 const text = { type: 'string' } as const;
 const flag = { type: 'boolean' } as const;
-const { values: given } = parseArgs({
+const { values } = parseArgs({
   options: {
     ...{ depth: text, start: text, part: text, seed: text, histories: text, events: text, record: text, without: text },
-    ...{ nodes: flag, logs: flag, first: flag },
+    ...{ nodes: flag, logs: flag, first: flag, quick: flag },
   },
 });
+const given = values.quick === true ? { ...values, depth: '1', seed: '1', histories: '300' } : values;
+if (given.quick === true && Object.keys(values).some((name) => !['quick', 'record'].includes(name)))
+  throw new Error('--quick plays fixed histories, and takes only --record');
+
 function wholeNumber(value: string | undefined): number {
   if (value === undefined || !/^\d{1,9}$/.test(value)) throw new Error(`expected a whole number, got ${value}`);
   return Number(value);
@@ -77,4 +82,8 @@ for await (const outcome of generate()) {
 }
 
 console.log(tally.summary());
-process.exit(tally.failed === 0 && tally.total > 0 ? 0 : 1);
+const isSeeded = listed === undefined && given.depth === undefined;
+const grown =
+  given.quick === true ? listGrown(tally.sample, QUICK, 0) : isSeeded ? listGrown(tally.sample, SEEDED, CHANCE) : [];
+for (const risk of grown) console.log(`GROWN beyond its share in test/theft/shares.ts: ${risk}`);
+process.exit(tally.failed === 0 && grown.length === 0 && tally.total > 0 ? 0 : 1);

@@ -3,8 +3,7 @@ import { expect, it } from '@jest/globals';
 import { runInVirtualTime, TIMEOUT_MS } from '../simulation/simulate.js';
 
 it.each([
-  ['every history of one event', ['--depth', '1']],
-  ['300 seeded histories', ['--seed', '1', '--histories', '300']],
+  ['every history of one event and 300 seeded ones, where no accepted risk grows', ['--quick']],
   ['a seeded history on nodes', ['--nodes', '--seed', '1', '--histories', '1']],
 ])(
   'keeps the six properties in %s',

@@ -1,6 +1,7 @@
 // Counts the outcomes of a run.
 import type { Risk } from './risks.js';
 import type { Outcome } from './search.js';
+import type { Sample } from './shares.js';
 
 export class Tally {
   total = 0;
@@ -18,6 +19,10 @@ export class Tally {
     this.#withRisk += Number(risks.length > 0);
     this.#lastSeed = seed;
     for (const risk of risks) this.risks.set(risk, (this.risks.get(risk) ?? 0) + 1);
+  }
+
+  get sample(): Sample {
+    return { histories: this.total, risks: Object.fromEntries(this.risks) };
   }
 
   progress(): string {

@@ -1,0 +1,32 @@
+// How often each accepted risk comes true. A rule that turns more histories into one is a fault, although the judge excuses each.
+import type { Risk } from './risks.js';
+
+export interface Sample {
+  readonly histories: number;
+  readonly risks: Readonly<Partial<Record<Risk, number>>>;
+}
+
+/** From `--quick`. A new event changes its histories, so copy the counts again then, and whenever one falls. */
+export const QUICK: Sample = { histories: 1, risks: {} };
+
+/** From a run of seeded histories. */
+export const SEEDED: Sample = { histories: 1, risks: {} };
+
+/** Chance exceeds this many standard errors once in about 30,000 comparisons. */
+export const CHANCE = 4;
+
+/**
+ * The risks whose share is larger than it was.
+ *
+ * @param tolerance - in standard errors of the difference; 0 if both samples have the same histories
+ */
+export function listGrown(found: Sample, recorded: Sample, tolerance: number): Risk[] {
+  return (Object.keys(found.risks) as Risk[]).filter((risk) => {
+    const [now, before] = [found.risks[risk]!, recorded.risks[risk] ?? 0];
+    const share = (now + before) / (found.histories + recorded.histories);
+    const error = Math.sqrt(share * (1 - share) * (1 / found.histories + 1 / recorded.histories));
+    // Chance is lumpy in a small sample, where a single history can be many standard errors.
+    const allowed = tolerance === 0 ? 0 : tolerance * error + 1 / found.histories;
+    return now / found.histories - before / recorded.histories > allowed;
+  });
+}
