@@ -27,6 +27,8 @@ const STORIES = [
   'he steals her phone; he adds himself; 35 days pass; she recovers; she adds a granddaughter; she reports',
   'he steals her phone; she names Dina; 35 days pass; she recovers; she reports',
   'he steals her phone; he names himself in her will; she reports; she takes over her will; she answers her new phone’s questions',
+  'he steals her phone; he deletes her will; he deletes her wallet; 130 days pass; Hugo dies, and his heirs report the phone that they shared; she reports; her laptop enrols a seed',
+  'she deletes her will; she deletes her wallet; she has guardians erase what she closed; he steals her phone; he names himself in her old will; Hugo dies, and his heirs report the phone that they shared; she reports; her laptop enrols a seed',
 ];
 
 it.each(STORIES)('keeps the six properties when %s', (events) => {

@@ -21,6 +21,15 @@ it('shows whom a date makes the heir and whom it removes, for the items that it 
   expect(heirsAtDate({ acts, otherKeys: [] }, 20)).toEqual([]);
 });
 
+it('keeps the first heirs of an item that was enrolled after the date', () => {
+  expect(heirsAtDate({ acts: [names(10, 'Cara')], otherKeys: [] }, 5)).toEqual([
+    { backupId: 'a', heirs: ['Cara'], removed: [], ...NOTHING_BACK },
+  ]);
+  expect(heirsAtDate({ acts, otherKeys: [] }, 0)).toEqual([
+    { backupId: 'a', heirs: ['Ben'], removed: ['Cara', 'Thief'], restored: ['Ben'], undoesDeletion: false },
+  ]);
+});
+
 it('removes nobody if another key has named heirs since', () => {
   expect(heirsAtDate({ acts, otherKeys: [names(30, 'Dina')] }, 5)).toEqual([
     { backupId: 'a', heirs: ['Dina'], removed: [], ...NOTHING_BACK },

@@ -42,7 +42,8 @@ export function heirsAtDate(
   return [...new Set(changes.map(({ backupId }) => backupId))].map((backupId) => {
     const namingsIn = (some: readonly Naming[]) =>
       some.filter((act) => act.backupId === backupId && act.conditions !== null).sort((a, b) => a.at - b.at);
-    const last = namingsIn(standing).at(-1);
+    // An item that was enrolled after the date still opens, under the conditions that it was enrolled with.
+    const last = namingsIn(standing).at(-1) ?? namingsIn(voided)[0];
     const heirs = last?.conditions?.named ?? [];
     const later = namingsIn(voided)
       .filter(({ at }) => last === undefined || at > last.at)
