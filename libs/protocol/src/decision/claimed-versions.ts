@@ -21,6 +21,7 @@ import {
   isDoubted,
   stopsForHeirs,
   stopsOfVersion,
+  withDisputePending,
   withoutCopies,
   withoutCoveredPolicies,
 } from './theft/dispute.js';
@@ -173,7 +174,7 @@ function withBindingPolicies(
   { item: { record }, version }: ItemVersion,
   { claim, lastDay }: ClaimHistory,
 ): VersionState {
-  if (claim.heirs === undefined) return version;
+  if (claim.heirs === undefined) return withDisputePending(record, version);
   return withLatePoliciesPending(record, withoutCoveredPolicies(record, version), lastDay);
 }
 

@@ -60,6 +60,19 @@ export function withoutCoveredPolicies(item: SeenItem, version: VersionState): V
   return { ...version, policies: policies.filter((each) => each.isSuspect !== true || each.id === ownId) };
 }
 
+/**
+ * For a recovery, nothing since the first disputed policy ends her earlier conditions (promise 2). Her new key may have carried
+ * the thief's shorter delay over before she reported him.
+ */
+export function withDisputePending(item: SeenItem, version: VersionState): VersionState {
+  const [first] = unsettledPolicies(item);
+  if (first === undefined) return version;
+  const policies = version.policies.map((each) =>
+    each.body.number > first.body.number ? { ...each, replacesEarlier: false } : each,
+  );
+  return { ...version, policies };
+}
+
 export function withoutCopies(item: SeenItem, version: VersionState): VersionState {
   const copies = copiesOf(item);
   return copies.size === 0 ? version : { ...version, policies: version.policies.filter(({ id }) => !copies.has(id)) };

@@ -25,6 +25,14 @@ describe('what the owner did before an override’s date', () => {
     }
   });
 
+  it('keeps her delay if a recovery has carried the thief’s over, until she chooses', () => {
+    const story = changed().recover('a', 'new').change('a', HIS).wait(10);
+    expect(story.claim().approve().outlook()).toEqual({ a1: 70 });
+    expect(override(story).outlook()).toEqual({ a1: 80 });
+    story.wait(1).choose('a', HIS).wait(10);
+    expect(story.claim().approve().outlook()).toEqual({ a1: 81 });
+  });
+
   it('keeps her veto, until an earlier date has had its own delay', () => {
     const story = stolen();
     const claim = story.claim().approve().veto('a').override('phone', day(20));
