@@ -1,6 +1,7 @@
-// Everything that can happen in a history, and where histories start.
+// Everything that can happen in a history.
 import { attend, correctReports, overrideForHeirs, report, reviewReports } from './guardians.js';
 import type { History } from './history.js';
+import { divorce, signerOf } from './starts.js';
 import {
   type Change,
   type Claim,
@@ -18,7 +19,6 @@ type Event = (history: History) => Step | null | Promise<Step | null>;
 type Step = () => unknown;
 
 const when = (isPossible: boolean, step: Step): Step | null => (isPossible ? step : null);
-const signerOf = (person: Person, key: string, device = key): Signer => ({ person, device, key });
 
 /** An act with the key that holds an item. */
 const signs =
@@ -31,6 +31,12 @@ const changes = (person: 'Ada' | 'Thief', item: string, change: Change): Event =
   signs(person, item, (history, signer) => history.sign(signer, item, change));
 const renews = (person: 'Ada' | 'Thief', item: string, heir: Heir | null | 'unchanged', name?: Name): Event =>
   signs(person, item, (history, signer) => history.save(signer, item, heir, name));
+const adds =
+  (by: 'Ada' | 'Thief', person: Person): Event =>
+  (history) =>
+    history.truth.actsOn('wallet').at(-1)!.heir?.includes(person)
+      ? null
+      : changes(by, 'wallet', { kind: 'addition', person })(history);
 const namesHimself = (item: string): Event => {
   const event = changes('Thief', item, { kind: 'conditions', heir: 'Thief' });
   return (history) => (history.truth.actsOn(item).at(-1)?.heir === 'Thief' ? null : event(history));
@@ -129,7 +135,7 @@ const erases =
 const OWNER: Record<string, Event> = {
   'she names Dina': changes('Ada', 'wallet', { kind: 'conditions', heir: 'Dina' }),
   'she names Cara': changes('Ada', 'wallet', { kind: 'conditions', heir: 'Cara' }),
-  'she adds a granddaughter': changes('Ada', 'wallet', { kind: 'addition', person: 'Gina' }),
+  'she adds a granddaughter': adds('Ada', 'Gina'),
   'she has left her wallet to her relative, but years later': earlier((history, phone) =>
     history.sign(phone, 'wallet', { kind: 'conditions', heir: 'Thief, years later' }),
   ),
@@ -179,7 +185,7 @@ const THIEF: Record<string, Event> = {
       history.truth.stolenAt.set(history.herKey, history.world.now);
     }),
   'he names himself': namesHimself('wallet'),
-  'he adds himself': changes('Thief', 'wallet', { kind: 'addition', person: 'Thief' }),
+  'he adds himself': adds('Thief', 'Thief'),
   'he names himself in her will': namesHimself('will'),
   'he names himself in her old will': namesHimself('old will'),
   'he replaces her wallet': renews('Thief', 'wallet', 'Thief'),
@@ -290,32 +296,3 @@ export async function play(history: History, name: string): Promise<boolean> {
   await reviewReports(history);
   return true;
 }
-
-/** She has married, moved her wallet to her new name, and replaced Ben with Cara. Her old will keeps her former name. */
-export async function begin(history: History): Promise<void> {
-  const phone = signerOf('Ada', 'phone');
-  await history.save(phone, 'old will', 'Cara', 'former');
-  await history.save(phone, 'wallet', 'Ben', 'former');
-  await history.save(phone, 'wallet', 'Ben', 'present');
-  await history.world.copyDevice('phone', 'laptop');
-  await history.save(phone, 'will', 'Ben', 'present');
-  await divorce(history, ['wallet', 'will']);
-  await history.wait(40);
-}
-
-async function divorce(history: History, items: readonly string[]): Promise<void> {
-  await history.wait(90);
-  history.beforeDivorce = history.world.now;
-  await history.wait(1);
-  for (const item of items) await history.sign(signerOf('Ada', 'phone'), item, { kind: 'conditions', heir: 'Cara' });
-}
-
-const THEFT = ['he steals her phone', 'he names himself', '35 days pass'];
-
-export const STARTS: Record<string, readonly string[]> = {
-  'before the theft': [],
-  'after the theft': THEFT,
-  'after the report': ['he steals her phone', 'he names himself in her will', 'he replaces her wallet', 'she reports'],
-  'after her recovery': [...THEFT, 'she recovers'],
-  'after her death': ['he steals her phone', 'she dies'],
-};

@@ -60,20 +60,25 @@ export class History {
 
   async sign(signer: Signer, item: string, change: Change): Promise<boolean> {
     await this.world.wait(HOUR);
-    const signed = await this.world.sign(signer, item, change);
-    if (signed === null && signer.person === 'Ada') this.judge.ownerRefused(item);
+    let signed = await this.world.sign(signer, item, change);
+    if (signed === null && signer.person === 'Ada' && this.truth.isUndisturbed) {
+      // After a recovery, her app may first ask which conditions are hers.
+      await this.choose(signer, item);
+      signed = await this.world.sign(signer, item, change);
+      if (signed === null) throw new Violation('side effect', `she cannot change ${item}`);
+    }
     if (signed === null) return false;
     this.truth.holders.set(item, signer.key);
     if (change.kind === 'deletion') this.#record(signer, item, { isDeletion: true });
-    if (change.kind === 'conditions') this.#record(signer, item, { ...signed, isEdit: true });
+    if (change.kind === 'conditions') this.#record(signer, item, signed);
     if (change.kind === 'addition') {
       const meant = withPerson(this.truth.lastChoice(item)!, change.person);
       const isCarried = signer.person === 'Ada' && signed.heir !== meant;
-      this.#record(signer, item, { ...signed, isEdit: true, ...(isCarried && { meant, isUnasked: true }) });
+      this.#record(signer, item, { ...signed, ...(isCarried && { meant, isUnasked: true }) });
     }
     if (change.kind === 'version') {
       const { version, heir } = change;
-      this.#record(signer, item, { ...signed, version, isEdit: true, isUnasked: heir === 'unchanged' });
+      this.#record(signer, item, { ...signed, version, isUnasked: heir === 'unchanged' });
     }
     return true;
   }

@@ -50,9 +50,7 @@ export class Judge {
   async requireHerDelay(claim: Claim, openedAt: number): Promise<void> {
     const { truth } = this;
     const opened = await this.probe(claim);
-    const early = truth.herItems
-      .filter((item) => !truth.hasCarriedDelay(item) && !truth.isDelayTheftUnknown(item, claim.names))
-      .find((item) => opened.includes(truth.lastVersion(item).id));
+    const early = truth.herItems.find((item) => opened.includes(truth.lastVersion(item).id));
     if (early !== undefined && this.world.now < openedAt + HER_DELAY_DAYS * DAY)
       throw new Violation('wrong release', `a recovery opens ${early} before her delay`);
   }
@@ -85,11 +83,5 @@ export class Judge {
   private accept(risk: Risk | null, property: Property, detail: string): void {
     if (risk === null) throw new Violation(property, detail);
     this.risks.add(risk);
-  }
-
-  /** She may be refused only if something has happened under her own names. */
-  ownerRefused(item: string): void {
-    if (this.truth.stolenAt.size === 0 && this.truth.reportsUnder().length === 0)
-      throw new Violation('side effect', `she cannot change ${item}`);
   }
 }

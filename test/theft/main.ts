@@ -36,7 +36,8 @@ if (given.without !== undefined) register('./without.js', import.meta.url, { dat
 // The nodes' world replaces the timers, so it is loaded before the product.
 const { inWorld } = await (given.nodes === true ? import('./nodes/found.js') : import('./rules/rules-world.js'));
 const { ENDINGS } = await import('./endings.js');
-const { EVENTS, NODE_EVENTS, STARTS } = await import('./events.js');
+const { EVENTS, NODE_EVENTS } = await import('./events.js');
+const { STARTS } = await import('./starts.js');
 const { everyHistory, propertyOf, run, seededHistory, shrink } = await import('./search.js');
 
 const names = Object.keys({ ...EVENTS, ...(given.nodes === true && NODE_EVENTS) });

@@ -15,7 +15,9 @@ function listObstacles(truth: Truth, claim: Claim, version: Version): Obstacle[]
   const vetoes = truth.vetoes.filter((each) => each.claim === claim && each.items.includes(version.item));
   // Whoever has recovered a version has passed over the later ones, and may fetch it again.
   const replacements = later.slice(later.findLastIndex(({ opened }) => opened === version) + 1);
-  const conditions = claim.diedAt === undefined ? [] : acts.filter(({ heir }) => heir !== undefined).slice(-1);
+  const conditions = claim.diedAt === undefined ? [] : acts.filter(({ heir }) => heir !== undefined);
+  // What her device has only signed again stands or falls with the original.
+  const named = conditions.filter((act, at) => act.isUnasked !== true || act.heir !== conditions[at - 1]?.heir);
   const described = (what: string, all: readonly Omit<Obstacle, 'what'>[]): Obstacle[] =>
     all.map(({ key, at }) => ({ what, key, at }));
   return [
@@ -26,11 +28,11 @@ function listObstacles(truth: Truth, claim: Claim, version: Version): Obstacle[]
     ),
     ...described(
       'other heirs',
-      conditions.filter(({ heir }) => !peopleOf(heir!).includes(claim.claimant)),
+      named.slice(-1).filter(({ heir }) => !peopleOf(heir!).includes(claim.claimant)),
     ),
     ...described(
       'a dispute',
-      conditions.filter((act) => truth.reportsCovering(act, [version.name]).length > 0),
+      conditions.slice(-1).filter((act) => truth.reportsCovering(act, [version.name]).length > 0),
     ),
   ];
 }

@@ -35,12 +35,15 @@ export function excuseRelease(truth: Truth, claim: Claim, item: string): Risk | 
 
 /** Why her heir may be stopped, although guardians have followed the recipe; null if he must get the item. */
 export function excuseStop(truth: Truth, heir: Person, item: string): Risk | null {
+  const namesHim = (act: Act): boolean => dueOf(act.heir ?? null).includes(heir);
+  const isNamedAfter = ({ at }: Act): boolean =>
+    truth.actsOn(item).some((act) => act.by === 'Ada' && act.at > at && namesHim(act));
   const shutsHimOut = (act: Act): boolean =>
-    act.version !== undefined || act.isDeletion === true || !dueOf(act.heir ?? null).includes(heir);
+    act.version !== undefined || act.isDeletion === true || !(namesHim(act) || isNamedAfter(act));
   const names = [truth.lastVersion(item).name];
   const unknown = riskOfUnknown(truth, truth.unknownThefts(item, names).filter(shutsHimOut), names);
   if (unknown !== null) return unknown;
-  return truth.hasCarriedTheft(item) || truth.isEntangled(item)
+  return truth.hasBuiltOnTheft(item) || truth.isEntangled(item)
     ? 'her last choice cannot be told from the thief’s'
     : null;
 }

@@ -2,10 +2,11 @@
 import { inspect } from 'node:util';
 import fc from 'fast-check';
 import { type EndingName, ENDINGS, endingsFor } from './endings.js';
-import { begin, EVENTS, play, STARTS } from './events.js';
+import { EVENTS, play } from './events.js';
 import { History } from './history.js';
 import { Violation } from './judge.js';
 import type { Risk } from './risks.js';
+import { begin, STARTS } from './starts.js';
 import type { World } from './world.js';
 
 /** Runs something in a new world. */

@@ -16,8 +16,6 @@ export interface Act {
   readonly heir?: Heir | null;
   /** Set if a device signed the conditions without asking its user. */
   readonly isUnasked?: boolean;
-  /** Set if her app has changed only the heirs, and kept the rest of the stored conditions. */
-  readonly isEdit?: boolean;
   /** The heirs whom she wanted, if her app has added one to a list that was not hers. */
   readonly meant?: Heir;
   readonly isDeletion?: boolean;
@@ -79,6 +77,11 @@ export class Truth {
     return own.at(-1)!.isDeletion === true && own.at(-1)!.at + DELETION_MS <= time;
   }
 
+  /** Whether nothing has happened under her own names that could be a reason to refuse her. */
+  get isUndisturbed(): boolean {
+    return this.stolenAt.size === 0 && this.reportsUnder().length === 0;
+  }
+
   /** A key that the thief has installed himself is the stolen one in another form. */
   originOf = (key: string): string => this.thiefsKeys.get(key) ?? key;
 
@@ -131,24 +134,10 @@ export class Truth {
     return own.heir !== this.lastChoice(item);
   }
 
-  /** Whether the thief has set an item's recovery delay unreported, and she has answered no question about it since. */
-  isDelayTheftUnknown(item: string, names: readonly Name[]): boolean {
-    return this.#sinceHerAnswer(item).some(
-      (act) => act.by === 'Thief' && this.reportsCovering(act, names).length === 0,
-    );
-  }
-
-  #sinceHerAnswer(item: string): Act[] {
-    const acts = this.actsOn(item).filter(({ heir }) => heir !== undefined);
-    return acts.slice(acts.findLastIndex((act) => isHerChoice(act) && act.isEdit !== true) + 1);
-  }
-
-  /** Whether a key that he never had has signed his recovery delay again, and she has answered no question about it since. */
-  hasCarriedDelay(item: string): boolean {
-    const since = this.#sinceHerAnswer(item);
-    return since.some(
-      (act, at) => act.by === 'Thief' && since.slice(at).some(({ by, key }) => by === 'Ada' && key !== act.key),
-    );
+  /** Whether she has added an heir to the thief's conditions before she reported him, and has chosen none since. */
+  hasBuiltOnTheft(item: string): boolean {
+    const last = this.actsOn(item).findLast((act) => isHerChoice(act) || act.meant !== undefined)!;
+    return last.meant !== undefined && this.openThefts(item).some((act) => this.reportsCovering(act).length > 0);
   }
 
   /** Whether the report under an item's own name has too late a date, so that her device has kept his conditions unasked. */
@@ -160,13 +149,16 @@ export class Truth {
 
   /**
    * Whether no date can separate her last changes of an item from the thief's, because both used one key before the report.
+   * An enrolment has nothing before it to be confused with.
    * If her recovery repeats such a choice before the report, guardians see the same as when it confirms his.
    */
   isEntangled(item: string): boolean {
     const acts = this.actsOn(item);
     const saved = acts.find(({ version }) => version === this.lastVersion(item))!;
     const isMixed = (act: Act, lastSignedAt = act.at): boolean =>
+      act !== acts[0] &&
       act.at > (this.firstOpenTheft(act.key) ?? Infinity) &&
+      this.reportsCovering(act).length > 0 &&
       this.reportsCovering(act, [saved.version!.name]).every(({ at }) => at > lastSignedAt);
     const choices = acts.filter(isHerChoice);
     const last = choices.at(-1)!;
