@@ -7,10 +7,26 @@ export interface Sample {
 }
 
 /** From `--quick`. A new event changes its histories, so copy the counts again then, and whenever one falls. */
-export const QUICK: Sample = { histories: 1, risks: {} };
+export const QUICK: Sample = {
+  histories: 580,
+  risks: {
+    'nobody reported the theft while she lived': 91,
+    'guardians signed too late a date': 13,
+    'guardians signed too early a date in spite of the warning': 1,
+    'her last choice cannot be told from the thief’s': 6,
+  },
+};
 
 /** From a run of seeded histories. */
-export const SEEDED: Sample = { histories: 1, risks: {} };
+export const SEEDED: Sample = {
+  histories: 300,
+  risks: {
+    'nobody reported the theft while she lived': 30,
+    'guardians signed too late a date': 10,
+    'her last choice cannot be told from the thief’s': 6,
+    'guardians signed too early a date in spite of the warning': 1,
+  },
+};
 
 /** Chance exceeds this many standard errors once in about 30,000 comparisons. */
 export const CHANCE = 4;
