@@ -3,12 +3,15 @@ import type { CaseView } from '@wardkeep/operator';
 import { parseEnvelope } from '@wardkeep/protocol/internal';
 import type { Life } from '../life.js';
 import type { Decision } from '../oracle/history.js';
+import { lastLowering } from '../oracle/quorums.js';
 import { shortestLife } from '../oracle/release.js';
 import { enrolledNameOf, identityOf, IMPOSTOR, marriedIdentityOf, newestOf, type RealClaim } from '../people.js';
 import { type Guardian, OperatorError } from '../world/guardian.js';
 
 /** Tolerance: a node signs nothing while it is frozen, has left, or is catching up with the new epoch (docs/protocol/reshare.md). */
 const DURING_RESHARE = ['FEDERATION_FROZEN', 'FEDERATION_MOVED', 'NOT_ACTING'];
+
+const ADDITIONS = ['match', 'will-match', 'name-confirmation'];
 
 /** The papers that a claimant shows. An impostor's are good enough. */
 export const papersOf = ({ claimant, owner }: RealClaim) => ({
@@ -39,7 +42,13 @@ export async function decide(
     const { timeline }: CaseView = await guardian.operate('POST', `/cases/${claim.claimId}/${route}`, body);
     const own = timeline.findLast(({ type, origin }) => type === route && origin === 'console');
     const epoch = own === undefined ? life.federation.current.epoch : parseEnvelope(own.statement).body.epoch;
-    return { guardian: guardian.name, epoch, at };
+    const decision = { guardian: guardian.name, epoch, at };
+    // After q has fallen, a guardian who adds to her approval signs that again too.
+    const recent = claim.approvals.filter(
+      (each) => each.epoch >= lastLowering(life.federation.history, 'latest').epoch,
+    );
+    if (ADDITIONS.includes(route) && !hasSigned(recent, guardian)) claim.approvals.push(decision);
+    return decision;
   } catch (error) {
     if (!(error instanceof OperatorError)) throw error;
     if (error.code === 'CLAIM_CLOSED' && mayHaveExpiredOn(life, guardian, claim)) return null;
