@@ -131,7 +131,7 @@ describeOnBothEngines('when personal data is no longer needed', (databases) => {
     it('erases no claim, case note or death notice while paused, or for a week after restarting all waits', async () => {
       const remember = async (memory: Memory) => {
         await node.db.write(async (tx) => {
-          await node.get(MemoryRepository).save(tx, { ...memory, declarations: [], notice: null });
+          await node.get(MemoryRepository).save(tx, { standstills: [], ...memory, declarations: [], notice: null });
           await node.get(MembershipRepository).mark(tx, JSON.stringify(memory));
         });
         await node.get(FederationService).refreshIfChanged();
