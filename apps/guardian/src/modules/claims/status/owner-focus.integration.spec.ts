@@ -71,7 +71,11 @@ describeOnBothEngines('when backups are planted under an owner’s name', (datab
     expect(await node.standing.getClaim(built.claim.id)).toMatchObject({ status: 'released', expires_at });
     node.clock.time += 40 * DAY;
     expect(await ada.daysLeft(built, slow)).toBeLessThan(0);
-    expect(await ada.release(built, await node.enrol('namesake', {}, RENEWAL))).toBe('ok');
+    const renewed = await node.enrol('namesake', {}, RENEWAL);
+    expect(await ada.daysLeft(built, renewed)).toBe(30);
+    await node.sweeper.sweep();
+    node.clock.time += 30 * DAY;
+    expect(await ada.release(built, renewed)).toBe('ok');
   });
 
   it('counts the signs of life of a key that only a reported history links to her will', async () => {

@@ -221,7 +221,7 @@ describeOnBothEngines('when a node derives an owner’s state from its records',
     expect(await mail.later(1000)).toEqual([]);
   });
 
-  it('warns the owner of the heirs’ new date when she undoes a deletion, but not after an ordinary renewal', async () => {
+  it('warns the owner of the heirs’ new date after each renewal, also one that undoes a deletion', async () => {
     const server = await mail.start();
     const choices = {
       heirs: INHERITANCE_POLICY,
@@ -232,7 +232,10 @@ describeOnBothEngines('when a node derives an owner’s state from its records',
     await mail.later(1000);
     node.clock.time += 1000;
     await node.enrol('ada', {}, { ...choices, ...RENEWAL });
-    expect(await mail.later(1000)).toEqual([REPLACED]);
+    const { backups } = await node.cases.get(built.claim.id);
+    expect(backups.flatMap(({ waitRestartedAt }) => waitRestartedAt ?? [])).toEqual([node.clock.now()]);
+    const warning = 'ada@example.org: Wardkeep: Your guardians believe that you have died';
+    expect(await mail.later(1000)).toEqual(expect.arrayContaining([REPLACED, warning]));
     await node.sayAs('ada', 'deletion', { backupId: idOf(first), nonce: 'A'.repeat(43) });
     await mail.later(31 * DAY);
     const revived = await node.enrol('ada', {}, { ...choices, backupVersion: 3, number: 3 });
