@@ -2,6 +2,8 @@
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import {
   changePolicyChecked,
+  chooseConditions,
+  fetchConditions,
   claimOverview,
   claimStatus,
   listNameChanges,
@@ -93,6 +95,8 @@ it('recovers a half-renamed owner with one claim per name, and lets the new phon
   expect(await listNameChanges(device)).toMatchObject([
     { remaining: [{ backupId }], renewed: [{ backupId: backupIds[1] }] },
   ]);
+  // She added her heir shortly before the recovery, which therefore asks for her conditions.
+  await chooseConditions(device, { backupId, conditions: (await fetchConditions(device, backupId)).at(-1)!.id });
   const { change, consent } = await previewBeneficiaryChange(device, {
     backupId,
     remove: [PEOPLE.ben],

@@ -99,12 +99,18 @@ it('warns the address from a restored guardian, and shows mail failures on the c
   expect(inbox.warned()).toEqual(['first@example.org']);
 });
 
+/** Her conditions have changed lately, so she confirms the newest. */
+async function recoverAndConfirm(afterwards: 'install' | 'rotate') {
+  const { ownership } = await recover(recovery.device, { memorable, afterwards });
+  return recover(recovery.device, { memorable, afterwards, conditions: ownership.conditions?.at(-1)?.id });
+}
+
 it('keeps the address across a recovery on a new device and a later renewal', async () => {
   const { device } = recovery;
   const mail = async () => (await readPolicy(device, backupId)).plan?.owner.mail;
   await approveOn([federation.at(2)], recovery, identity);
   await untilReleasable(recovery);
-  const { secrets } = await recover(device, { memorable, afterwards: 'install' });
+  const { secrets } = await recoverAndConfirm('install');
   expect(await mail()).toBe('first@example.org');
   await commitRenewal(device, { backupId, identity, memorable, secrets, inheritance: null });
   expect(await mail()).toBe('first@example.org');
@@ -114,7 +120,7 @@ it('keeps the address when the contact changes between two recoveries without a 
   const recoverOnNewDevice = async (afterwards: 'install' | 'rotate') => {
     recovery = await claimAs(federation, identity, { approvedBy: [1, 2] });
     await untilReleasable(recovery);
-    await recover(recovery.device, { memorable, afterwards });
+    await recoverAndConfirm(afterwards);
   };
   await recoverOnNewDevice('install');
   await changeOwnerContact(recovery.device, { backupId, contact: '+41 66' });
