@@ -118,7 +118,7 @@ it('erases it on the second signature, and tells the owner', async () => {
   await waitFor('the signature', async () => (await checkUp(owner.device)).backups[0]?.closed?.signatures === 2);
   // A node erases after its hourly comparison of records, and looks every minute whether that is due.
   await time.pass(2 * 3_600_000);
-  await waitFor('the erasure', async () => (await checkUp(owner.device)).backups[0]?.isErased, 90_000);
+  await waitFor('the erasure', async () => (await checkUp(owner.device)).backups[0]?.healthy === 0, 90_000);
   await reopenRow();
   await expectText(portal, 'Your guardians have erased this backup');
   await reviewer.look(portal, 'erasure-done');
@@ -126,7 +126,10 @@ it('erases it on the second signature, and tells the owner', async () => {
 
 it('gives guardians a task when an owner has no room to renew, and she can once they have raised it', async () => {
   const device = await time.device();
-  await join(device, (await federation.createInvite({ quotaBytes: 20_000 })).code);
+  const { code } = await federation.createInvite({ quotaBytes: 20_000 });
+  for (const node of federation.nodes)
+    await waitFor('the invite', async () => (await node.get('/admin/v1/invites')).invites.length > 0);
+  await join(device, code);
   const { backupId, identity, memorable, seed } = await enrolPerson(federation, { device, seed: 'x'.repeat(9000) });
   const secrets = [{ label: 'wallet', kind: 'note', bytes: SecretBytes.from(utf8(seed)) }];
   const renew = () => commitRenewal(device, { backupId, identity, memorable, secrets });
