@@ -58,6 +58,7 @@ const KINDS: Readonly<Record<string, Kind>> = {
       `${CLIENT}/secrets/word-lists.ts`,
       // These take words that were stored, in their standard form.
       `${CLIENT}/secrets/check-text.ts`,
+      `${CLIENT}/secrets/broken-secret.ts`,
       `${CLIENT}/secrets/shifted-seed.ts`,
       `${PROTOCOL}/encryption/fedimint/wallet.ts`,
       // A secret phrase is no seed, but is made of the same words.

@@ -19,7 +19,7 @@ const JOINS = new Map([
   ['early-format/early-rows.repository.ts', ['backups', 'federation_configs', 'node_keys']],
   ['repair/shared-id.repository.ts', ['statements']],
   ['monitoring/metrics/stored-counts.repository.ts', ['backups', 'claims', 'outbox']],
-  ['monitoring/usage.repository.ts', ['absent_parcels', 'backups', 'owners', 'payloads']],
+  ['monitoring/usage.repository.ts', ['absent_parcels', 'backups', 'invites', 'owners', 'payloads']],
   ['backups/storage/absent-parcel.repository.ts', ['backups', 'epoch_parts']],
   ['backups/storage/backup.repository.ts', ['owners', 'statements']],
   ['backups/storage/retained-version.repository.ts', ['backups', 'statements']],

@@ -118,7 +118,7 @@ export function ItemDetails(props: ItemProps & { readonly hasWarnings: boolean }
         <>
           {state === 'held' ? null : holders}
           {endsAt !== null && closed !== undefined ? <ClosedVersions {...{ backup, closed, federation }} /> : null}
-          <Actions item={item} />
+          {state === 'erased' ? null : <Actions item={item} />}
           {endsAt === null && hasWarnings ? <Warnings {...{ backup, federation, health }} /> : null}
           {isCurrent(item) && closed !== undefined ? (
             <Folded title={t('erasure.earlier')} mustShow={closed.requestedAt !== null}>
