@@ -7,6 +7,7 @@ export * from './api/case-objections.js';
 export * from './api/case-overrides.js';
 export * from './api/case-spellings.js';
 export * from './api/case-will.js';
+export * from './api/case-query.js';
 export * from './api/cases.js';
 export * from './api/checklists.js';
 export * from './api/conditions.js';

@@ -294,10 +294,3 @@ export type CaseView = ReadonlyView<z.infer<typeof caseView>>;
 
 /** GET /admin/v1/cases/:claimId/evidence/:digest; the content is base64url. */
 export const openedEvidence = z.object({ mediaType: evidenceItem.shape.mediaType, content: z.string() });
-
-/** GET /admin/v1/cases/:claimId */
-export const caseQuery = z.strictObject({
-  /** The page of its items, from 1. */
-  page: z.coerce.number().int().min(1).default(1),
-});
-export type CaseQuery = z.infer<typeof caseQuery>;

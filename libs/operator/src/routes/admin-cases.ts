@@ -29,7 +29,8 @@ import {
   otherPersonRequest,
 } from '../api/case-actions.js';
 import { keyHistory } from '../api/case-overrides.js';
-import { caseQuery, casesQuery, casesResponse, caseView, openedEvidence } from '../api/cases.js';
+import { caseQuery } from '../api/case-query.js';
+import { casesQuery, casesResponse, caseView, openedEvidence } from '../api/cases.js';
 import { checklistsResponse } from '../api/checklists.js';
 import { deathNoticeRequest, deathNoticeResponse, deathNoticesResponse } from '../api/death-notices.js';
 import { assigneeRequest } from '../api/operators.js';
