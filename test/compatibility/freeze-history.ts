@@ -6,6 +6,7 @@ import { collectCards, holdCeremony } from '../e2e/harness/ceremony.js';
 import type { GuardianNode } from '../e2e/harness/guardian-node.js';
 import { acceptAll, agreeAll, reshareViewOn, untilStage } from '../e2e/harness/reshares.js';
 import { waitFor } from '../e2e/harness/wait.js';
+import { leaveAnswers } from './freeze-answers.js';
 import { interruptDevices } from './freeze-devices.js';
 import { PortalUser } from './freeze-portal.js';
 import { leaveRecords } from './freeze-records.js';
@@ -45,7 +46,7 @@ export async function makeHistory(stage: Stage): Promise<Omit<ReleaseSet, 'froze
   // A trial federation allows waiting periods of seconds.
   await holdCeremony(nodes.slice(0, -1), { policies: { trial: true, openEnrolment: false } });
   await first.post('/admin/v1/operators', { ...OPERATOR, role: 'admin' });
-  const invitation = { label: 'for the village', uses: 20, expiresInSeconds: 30 * 86_400 };
+  const invitation = { label: 'for the village', uses: 30, expiresInSeconds: 30 * 86_400 };
   const invite = String((await first.post('/admin/v1/invites', invitation)).code);
   save('invite.txt', `${invite}\n`);
 
@@ -70,6 +71,7 @@ export async function makeHistory(stage: Stage): Promise<Omit<ReleaseSet, 'froze
   await interruptWallets(stage, invite);
   const devices = await interruptDevices(stage, invite);
   const records = await leaveRecords(stage, invite);
+  const answers = await leaveAnswers(stage, invite);
 
   const claimant = await PortalUser.open(browser, first.url);
   const claimId = await claimant.claim(invite, PORTAL.identity);
@@ -86,6 +88,7 @@ export async function makeHistory(stage: Stage): Promise<Omit<ReleaseSet, 'froze
     theft,
     devices,
     records,
+    answers,
     portal: { identity, memorable, secrets: { Note: base64(note) }, claimId, kitNote: KIT_NOTE },
   };
 }

@@ -141,6 +141,16 @@ export interface FrozenRecords {
   };
 }
 
+/** Each is a device in `cli/NAME`. */
+export interface FrozenAnswers {
+  /** She has renewed with other conditions, removed her only heir, and asked to erase version 1. Guardians 1 and 2 have signed. */
+  readonly erasing: FrozenOwner & { readonly backupId: string };
+  /** Her veto has reached no guardian. They have raised the guess limit of that claim. */
+  readonly vetoing: { readonly claimId: string; readonly guessLimit: number };
+  /** Another device has opened her backup, and she has not answered the warning. */
+  readonly exposed: { readonly backupId: string };
+}
+
 /** Another federation of a set, whose nodes are in `FOLDER/nodes/INDEX`. */
 export interface FrozenSide {
   readonly folder: string;
@@ -190,6 +200,7 @@ export interface ReleaseSet {
   readonly theft?: FrozenTheft;
   readonly devices?: Readonly<Record<DeviceName, FrozenDevice>>;
   readonly records?: FrozenRecords;
+  readonly answers?: FrozenAnswers;
   /** `cli/undated-stolen` has vetoed the claim of `cli/undated-robbed`. Two guardians have overridden its key without a date. */
   readonly undated?: FrozenOwner & { readonly claimId: string; readonly stolenAt: number; readonly signedBy: number[] };
   readonly reshare?: FrozenReshare;

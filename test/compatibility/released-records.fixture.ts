@@ -20,7 +20,7 @@ export function describeReleasedRecords(releases: readonly Release[]): void {
 
 /** The tests are in the order of their days. */
 function defineTests(release: Release): void {
-  const { records, undated, frozenAt } = readSet(release);
+  const { records, answers, undated, frozenAt } = readSet(release);
   const { channels, deletion, inheritance } = records!;
   let frozen: FrozenFederation;
   let servers: ChannelServers;
@@ -101,6 +101,35 @@ function defineTests(release: Release): void {
   }
 
   it("tells the owner's other device when her deletion takes effect", expectDeletionDate);
+
+  if (answers !== undefined)
+    describe("with owners' answers", () => {
+      const { erasing, vetoing, exposed } = answers;
+
+      it('still names nobody as her heir', async () => {
+        const { policy } = await frozen.cli.run('policy', 'show', ...stateOf('erasing'));
+        expect(policy.heirs).toMatchObject({ executors: [], namesNobody: true });
+      });
+
+      it('completes an agreement to erase with the third signature', async () => {
+        const { backupId, identity } = erasing;
+        const [item] = (await frozen.at(4).get(`/admin/v1/erasures?backupId=${backupId}`)).items;
+        expect(item).toMatchObject({ request: { upToVersion: 1 }, versions: [{ signedBy: [1, 2], isAgreed: false }] });
+        const signing = { backupId, closedBy: item.closedBy.id, identities: [identity] };
+        expect((await frozen.at(4).post('/admin/v1/erasures', signing)).versions).toMatchObject([{ isAgreed: true }]);
+      });
+
+      it("keeps a claim's added guesses, and delivers the pending veto", async () => {
+        const before = await caseOn(frozen, 1, vetoing.claimId);
+        expect(before).toMatchObject({ status: 'approved', backups: [{ guesses: { limit: vetoing.guessLimit } }] });
+        await frozen.cli.attempt('check-up', ...stateOf('vetoing'));
+        expect((await caseOn(frozen, 1, vetoing.claimId)).status).toBe('vetoed');
+      });
+
+      it('still tells her to move her funds', async () => {
+        expect((await frozen.cli.attempt('check-up', ...stateOf('exposed'))).exposures).toMatchObject([exposed]);
+      });
+    });
 
   if (undated !== undefined)
     describe('with an override that two of three guardians have signed without a date', () => {
