@@ -240,7 +240,7 @@ groups:
         expr: wardkeep_condition{condition="newer-share-files"} == 1
         labels: { severity: warning }
         annotations:
-          summary: Share files of your former machine may hold more backups
+          summary: Files from before your restore may hold more backups
           description: The node keeps them, because they may be newer than the restored file. See them on the Health page, and talk to the other guardians before you delete them.
 
       - alert: WardkeepOldShareFiles

@@ -5,11 +5,10 @@ use serde::{Deserialize, Serialize};
 
 impl Client {
     /// Finishes pending work, runs a check-up, and returns what the user must be shown, most urgent first. Call it
-    /// whenever the app starts or returns to the foreground: a claim may wait only a day, so a check-up is always
+    /// whenever the app starts or returns to the foreground: a claim may wait only days, so a check-up is always
     /// due. Do not block the app on it, because silent guardians take a while to time out.
     ///
-    /// Offline, it returns what the device knows and an `unchecked` notice. It never vetoes or checks in by
-    /// itself.
+    /// Offline, it returns what the device knows and an `unchecked` notice. It signs no veto or check-in.
     ///
     /// # Errors
     ///
@@ -218,6 +217,7 @@ pub enum WalletNotice {
         is_waiting: bool,
     },
     /// Another device now owns the backup, or has opened it. Unless that was the user, she should move her funds.
+    /// `released` stands until `answer_release`.
     #[non_exhaustive]
     Released {
         /// When it happened, if that is known.
@@ -251,6 +251,7 @@ pub enum WalletNotice {
         federation_id: String,
     },
     /// Another device now owns the backup, or has opened it. Unless that was the user, she should move her funds.
+    /// `released` stands until `answer_release`.
     #[non_exhaustive]
     TakenOver {
         /// When it happened, if that is known.
@@ -301,6 +302,16 @@ pub enum WalletNotice {
     Unprotected {
         /// The position of the wallet among those given to `check_wallets`.
         wallet: usize,
+    },
+    /// Her veto was sent, but too few guardians have confirmed it. The claim may go on, so she should call them.
+    #[non_exhaustive]
+    VetoPending {
+        /// Identifies the backup or will, in all its versions.
+        backup_id: String,
+        /// Identifies the claim.
+        claim_id: String,
+        /// The Wardkeep federation, not a Fedimint one.
+        federation_id: String,
     },
     /// The guardians are closing their federation, so she needs a backup elsewhere.
     #[non_exhaustive]

@@ -84,8 +84,12 @@ pub struct InheritancePolicy {
     /// Number of approvals required. Defaults to the federation's threshold.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub approvals: Option<u64>,
-    /// The people who may claim. If the list is empty, anyone with the phrase may.
+    /// The people who may claim. If the list is empty, anyone with the phrase may, unless the policy
+    /// `names_nobody`.
     pub executors: Vec<PolicyExecutor>,
+    /// The owner has removed every heir, so only a stand-in may claim. `executors` is then empty.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub names_nobody: bool,
     /// Nothing is released before this time.
     pub not_before: Option<u64>,
     /// Documents required in addition to proof of death and identity.
@@ -106,6 +110,7 @@ impl Default for InheritancePolicy {
         Self {
             approvals: None,
             executors: vec![],
+            names_nobody: None,
             not_before: None,
             papers: vec![],
             silence_seconds: 0,

@@ -4,8 +4,9 @@ use crate::*;
 use serde::{Deserialize, Serialize};
 
 impl Client {
-    /// Tells the guardians that the owner is alive. Succeeds once q guardians accept. It does not stop a claim;
-    /// use `veto` for that.
+    /// Tells the guardians that the owner is alive. Succeeds once q guardians accept. It never stops a claim,
+    /// since an heir may be holding the device. While a claim of her death is open it sends nothing, and throws
+    /// ClaimOpenError.
     ///
     /// # Errors
     ///
@@ -23,6 +24,9 @@ impl Client {
     /// accept; the rest are then too few to issue tickets. Send one for each listed backup, because a device can
     /// hold unrelated keys.
     ///
+    /// The veto is always sent, even to nodes that this device does not believe. Unless guardians confirm or
+    /// refuse it, it stays pending, and every check-up sends it again.
+    ///
     /// Returns each guardian's outcome; those that were offline get the veto by replication. With `is_void`, the
     /// claim is not stopped.
     ///
@@ -30,12 +34,50 @@ impl Client {
     ///
     /// Besides [those of every call](Client#errors), these are likely:
     ///
+    /// - [`ErrorCode::FederationSplit`]: The federation has two conflicting current configs.
     /// - [`ErrorCode::InputInvalid`]: An argument is invalid.
     /// - [`ErrorCode::NotEnrolled`]: The device has no such backup, owner key or pending enrolment.
     /// - [`ErrorCode::OwnerKeyReplaced`]: Another owner key now controls the backup.
     /// - [`ErrorCode::TooFewGuardians`]: Too few guardians responded successfully.
     pub async fn veto(&self, input: &VetoInput) -> Result<Vec<VetoOutcome>, Error> {
         self.call("veto", (input,)).await
+    }
+
+    /// Stops a claim that a check-up cannot show, as when guardians were restored from files older than their last
+    /// reshare. It vetoes for every backup of the device, and guardians refuse those that the claim does not
+    /// cover.
+    ///
+    /// Returns each guardian's outcome for each backup that the claim covers.
+    ///
+    /// # Errors
+    ///
+    /// Only [those of every call](Client#errors).
+    pub async fn veto_from_warning(&self, warning: &Secret) -> Result<Vec<VetoOutcome>, Error> {
+        self.call("vetoFromWarning", (warning,)).await
+    }
+
+    /// Records the owner's word that a recovery from another device is hers. She can then save while it is open,
+    /// and what it opens raises no alarm. It has no effect on a claim of her death.
+    ///
+    /// # Errors
+    ///
+    /// Besides [those of every call](Client#errors), these are likely:
+    ///
+    /// - [`ErrorCode::InputInvalid`]: An argument is invalid.
+    pub async fn confirm_own_claim(&self, claim_id: &str) -> Result<(), Error> {
+        self.call("confirmOwnClaim", (claim_id,)).await
+    }
+
+    /// Ends the warning that someone else has opened a backup. Nothing else ends it, and a release to another
+    /// claim raises it again.
+    ///
+    /// # Errors
+    ///
+    /// Besides [those of every call](Client#errors), these are likely:
+    ///
+    /// - [`ErrorCode::InputInvalid`]: An argument is invalid.
+    pub async fn answer_release(&self, backup_id: &str, answer: &AnswerReleaseAnswer) -> Result<(), Error> {
+        self.call("answerRelease", (backup_id, answer,)).await
     }
 
     /// Lists the conditions among which the owner of a recovered backup or will must choose: those that an
@@ -56,8 +98,8 @@ impl Client {
     }
 
     /// Signs the conditions that the owner has picked from `fetch_conditions`. She should then renew the item:
-    /// until she does, a will also keeps the conditions that she did not pick. If none are hers, use
-    /// `change_policy`.
+    /// until she does, a will also keeps the conditions that she did not pick. Until she has chosen, every other
+    /// change and renewal throws `CONDITIONS_UNCONFIRMED`.
     ///
     /// # Errors
     ///
@@ -146,6 +188,14 @@ pub struct VetoOutcome {
     pub is_void: bool,
     /// How the request to this guardian ended.
     pub outcome: OutcomeKind,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+#[serde(rename_all = "kebab-case")]
+pub enum AnswerReleaseAnswer {
+    Mine,
+    Moved,
 }
 
 /// The conditions of each way in which an item can be claimed.
