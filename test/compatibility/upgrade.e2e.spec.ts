@@ -270,14 +270,15 @@ function testMixedNodes(owners: Release, claimants: Release): void {
 
 /** An outdated client may fail with an error. What it must never do is succeed and show no claim. */
 function testOldClients(): void {
-  it.each(['it enrolled', 'the new client has renewed'])(
+  it.each(['it enrolled', 'the new client has renewed', 'the new client has renewed with other conditions'])(
     'never lets the old CLI miss a claim on a backup that %s',
     async (history) => {
       const owner = await enrol(clients.old);
       if (history !== 'it enrolled') {
         const laptop = clients.new.newPath();
         cpSync(owner.state, laptop, { recursive: true });
-        await clients.new.run('renew', '--state', laptop, ...whoIs(clients.new, owner));
+        const change = history.endsWith('conditions') ? ['--contact', 'ask at the mill'] : [];
+        await clients.new.run('renew', '--state', laptop, ...whoIs(clients.new, owner), ...change);
       }
       const thief = await claim(clients.new, owner);
       const checked = await clients.old.attempt('check-up', '--state', owner.state);
