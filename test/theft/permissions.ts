@@ -13,8 +13,12 @@ function listObstacles(truth: Truth, claim: Claim, version: Version): Obstacle[]
   const acts = truth.actsOn(version.item);
   const later = acts.slice(acts.findIndex((act) => act.version === version) + 1);
   const vetoes = truth.vetoes.filter((each) => each.claim === claim && each.items.includes(version.item));
-  // Whoever has recovered a version has passed over the later ones, and may fetch it again.
-  const replacements = later.slice(later.findLastIndex(({ opened }) => opened === version) + 1);
+  // Whoever has recovered a version has passed over the later ones, and may fetch it again after her own first renewal.
+  const openedAt = later.findLastIndex(({ opened }) => opened === version);
+  const replacements = later
+    .slice(Math.max(openedAt, 0))
+    .filter((act) => act.version !== undefined)
+    .filter(({ key }, at) => openedAt < 0 || at > 0 || key !== truth.originOf(claim.id));
   const conditions = claim.diedAt === undefined ? [] : acts.filter(({ heir }) => heir !== undefined);
   // What her device has only signed again stands or falls with the original.
   const named = conditions.filter((act, at) => act.isUnasked !== true || act.heir !== conditions[at - 1]?.heir);
@@ -22,10 +26,7 @@ function listObstacles(truth: Truth, claim: Claim, version: Version): Obstacle[]
     all.map(({ key, at }) => ({ what, key, at }));
   return [
     ...described('a veto', vetoes),
-    ...described(
-      'a later version',
-      replacements.filter((act) => act.version !== undefined),
-    ),
+    ...described('a later version', replacements),
     ...described(
       'other heirs',
       named.slice(-1).filter(({ heir }) => !peopleOf(heir!).includes(claim.claimant)),

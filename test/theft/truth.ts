@@ -149,14 +149,14 @@ export class Truth {
 
   /**
    * Whether no date can separate her last changes of an item from the thief's, because both used one key before the report.
-   * An enrolment has nothing before it to be confused with.
+   * An enrolment keeps its own conditions, so it counts only once her recovery has repeated it.
    * If her recovery repeats such a choice before the report, guardians see the same as when it confirms his.
    */
   isEntangled(item: string): boolean {
     const acts = this.actsOn(item);
     const saved = acts.find(({ version }) => version === this.lastVersion(item))!;
     const isMixed = (act: Act, lastSignedAt = act.at): boolean =>
-      act !== acts[0] &&
+      (act !== acts[0] || acts.some(({ by, key }) => by === 'Ada' && key !== act.key)) &&
       act.at > (this.firstOpenTheft(act.key) ?? Infinity) &&
       this.reportsCovering(act).length > 0 &&
       this.reportsCovering(act, [saved.version!.name]).every(({ at }) => at > lastSignedAt);
