@@ -27,13 +27,13 @@ const haveSameConditions = (a: PolicyAct, b: PolicyAct | undefined): boolean =>
  * nothing to choose from, so any policy counts.
  */
 export function choicesAfter(item: SeenItem, doubted: PolicyAct): PolicyAct[] {
+  const others = policiesInEffect(item).filter((act) => act.by !== doubted.by && !isCovered(item, act));
+  if (others.length === 0) return [];
   const overrides = overridesCovering(item, doubted);
   const isHarmless = haveSameConditions(doubted, findUncoveredBefore(item, doubted));
   const answers = ({ body, receivedAt }: PolicyAct, { signedAt, needsChoice }: KeyOverride): boolean =>
     isReached(signedAt, receivedAt) && (body.isChoice === true || needsChoice !== true || isHarmless);
-  return policiesInEffect(item).filter(
-    (act) => act.by !== doubted.by && !isCovered(item, act) && overrides.some((each) => answers(act, each)),
-  );
+  return others.filter((act) => overrides.some((each) => answers(act, each)));
 }
 
 /**
