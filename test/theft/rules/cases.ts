@@ -32,7 +32,7 @@ export function formOf(node: Node, stored: StoredClaim, key: string, since: numb
   const copies = [...versions, ...wills].flatMap(({ record }) => [...rules.copiesOf(record).keys()]);
   const all = shown
     .flatMap(({ record }) => [...record.policies, ...record.deletions])
-    .filter((act) => act.by === key || !copies.some((id) => 'id' in act && act.id === id))
+    .filter((act) => !copies.some((id) => 'id' in act && act.id === id))
     .map((act) => {
       const { by, backupId, receivedAt: at } = act;
       const what = 'body' in act ? { conditions: { named: peopleIn(act) } } : { kind: 'deletion', conditions: null };

@@ -84,9 +84,13 @@ export class KeyHistoryService {
 
   private async describeActs(snapshot: ClaimSnapshot, ownerKey: string): Promise<KeyAct[]> {
     const acts = await this.listActs(snapshot, ownerKey);
+    // A copy of a thief's conditions names no heir, whatever the date, so it must not seem to bring him back.
+    const copies = new Set(
+      [...snapshot.backups, ...snapshot.wills].flatMap(({ record }) => [...copiesOf(record).keys()]),
+    );
+    const policies = acts.flatMap(({ policy }) => policy ?? []).filter(({ id }) => !copies.has(id));
     // Anyone can open a claim, and a plan names other people.
-    const shown =
-      snapshot.state.approvedAt === null ? [] : acts.flatMap(({ policy }) => policy ?? []).slice(-MAX_PLANS);
+    const shown = snapshot.state.approvedAt === null ? [] : policies.slice(-MAX_PLANS);
     return Promise.all(
       acts.map(async ({ policy, ...act }) => ({
         ...act,
