@@ -19,12 +19,12 @@ export const QUICK: Sample = {
 
 /** From a run of seeded histories. */
 export const SEEDED: Sample = {
-  histories: 300,
+  histories: 3000,
   risks: {
-    'nobody reported the theft while she lived': 30,
-    'guardians signed too late a date': 10,
-    'her last choice cannot be told from the thief’s': 6,
-    'guardians signed too early a date in spite of the warning': 1,
+    'nobody reported the theft while she lived': 307,
+    'guardians signed too late a date': 84,
+    'guardians signed too early a date in spite of the warning': 16,
+    'her last choice cannot be told from the thief’s': 37,
   },
 };
 
