@@ -22,7 +22,7 @@ import {
 } from '../core/index.js';
 import { enrolledOwner } from './enrolled-owner.fixture.js';
 import { deviceOf, changeEpochAt } from '../federation/epoch-transition.fixture.js';
-import { veto } from './veto.js';
+import { findWarnedClaim, veto } from './veto.js';
 
 const CLAIM = 'A'.repeat(43);
 
@@ -119,4 +119,18 @@ describe.each(EPOCHS)('when an owner vetoes in %s', (_name, build) => {
     expect(outcomes.map(({ index }) => index)).toEqual(nodes.federation.guardians.map(({ index }) => index));
     expect(outcomes.filter(({ outcome }) => outcome === 'ok').length).toBeGreaterThanOrEqual(4);
   });
+});
+
+describe('when the link of a warning is pasted', () => {
+  const claimId = `${'a-_Z'.repeat(10)}09A`;
+  const link = `https://guardian.example/#/backups?claim=${claimId}&from=warning`;
+
+  it.each([
+    ['as it was sent', link],
+    ['inside a mail filter’s redirect', `https://filter.example/?url=${encodeURIComponent(link)}&data=05`],
+    ['broken over two lines', `${link.slice(0, 60)}\r\n ${link.slice(60)}`],
+    ['as a bare id between direction marks', `\u200e${claimId}\u200f\n`],
+  ])('finds the claim %s', (_, pasted) => expect(findWarnedClaim(pasted)).toBe(claimId));
+
+  it('finds none in a link that is cut short', () => expect(findWarnedClaim(link.slice(0, 60))).toBeNull());
 });

@@ -2,6 +2,7 @@
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import {
   backupIdField,
+  decodeLink,
   parseEnvelope,
   parseEnvelopeOf,
   signStatement,
@@ -116,9 +117,11 @@ export async function vetoFromWarning(context: ClientContext, warning: string): 
   return results.flatMap((each) => (each.status === 'fulfilled' ? each.value : []));
 }
 
-/** The id in a warning's link, or a bare one; null if the text has none. */
-export const findWarnedClaim = (warning: string): string | null =>
-  statementIdField.safeParse(/[?&]claim=([\w-]+)/.exec(warning)?.[1] ?? warning.trim()).data ?? null;
+/** The id in a warning's link, or a bare one; null if the text has none. Mail programs encode links, and break their lines. */
+export function findWarnedClaim(warning: string): string | null {
+  const plain = decodeLink(warning).replace(/[\s\p{Cf}]/gu, '');
+  return statementIdField.safeParse(/[?&]claim=([\w-]+)/.exec(plain)?.[1] ?? plain).data ?? null;
+}
 
 /** The vetoes that the present keys of this device's backups have signed, oldest first for each backup. */
 export const storedVetoesOf = ({ backups }: DeviceState, federationId: FederationId): ParsedStatement<'veto'>[] =>
