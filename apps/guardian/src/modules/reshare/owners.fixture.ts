@@ -179,8 +179,8 @@ export class Owner {
     return this.#sign('deletion', { nonce: textOf(this.key) });
   }
 
-  /** Every guardian signs for her closed versions, and erases them. */
-  async erase(): Promise<void> {
+  /** Every guardian signs for her closed versions, and erases them, `version` included. */
+  async erase(version = this.sealed): Promise<void> {
     const { backupId, life } = this;
     for (const node of life.guardians) {
       const [item] = (await node.admin<ErasuresResponse>('GET', `/erasures?backupId=${backupId}`)).items;
@@ -191,7 +191,7 @@ export class Owner {
     for (const node of life.guardians)
       await eventually(async () => {
         await node.get(VersionErasureService).sweep(life.clock.now());
-        return (await this.rowOn(node))?.status === 'deleted';
+        return (await this.rowOn(node, version))?.status === (version === this.sealed ? 'deleted' : 'superseded');
       });
   }
 
@@ -229,8 +229,8 @@ export class Owner {
     );
   }
 
-  rowOn(node: FederationNode) {
-    return node.get(BackupRepository).find(node.get(Database), this.sealed.manifest.id);
+  rowOn(node: FederationNode, { manifest } = this.sealed) {
+    return node.get(BackupRepository).find(node.get(Database), manifest.id);
   }
 
   /**
