@@ -23,7 +23,7 @@ const JOINS = new Map([
   ['backups/storage/absent-parcel.repository.ts', ['backups', 'epoch_parts']],
   ['backups/storage/backup.repository.ts', ['owners', 'statements']],
   ['backups/storage/retained-version.repository.ts', ['backups', 'statements']],
-  ['backups/retention/due-versions.repository.ts', ['backups']],
+  ['backups/retention/due-versions.repository.ts', ['backups', 'statements']],
   ['backups/storage/epoch-part.repository.ts', ['backups']],
   ['backups/storage/owner-history.repository.ts', ['backups', 'settings']],
   ['backups/policies/plan-key.repository.ts', ['backups', 'statements']],

@@ -14,6 +14,7 @@ describe('when a policy file is read', () => {
     expect(await read({ heirs, recovery: { waiting: '1 hour' } })).toEqual({
       heirs: {
         executors: [{ ...BRUNO, ...reach }],
+        namesNobody: false,
         together: 1,
         standIn: true,
         papers: [],

@@ -78,6 +78,7 @@ export async function requireClaimsAnswered(
   }
   for (const { claimId, backupId } of perKey.flatMap((each) => each.vetoed))
     await veto(context, { claimId, backupId, federationId: federation.federationId });
+  // A veto with `isVoid` holds nothing up here: its key was reported, so guardians refuse what it saves.
   if (intent.isPreliminary !== true && perKey.some(({ owner }) => owner.claimsAsked !== undefined))
     await saveAsked(context, perKey, () => undefined);
 }

@@ -221,7 +221,10 @@ describe('promise 4: a fresh start', () => {
 
   it('lets no void version restart the wait of a claim that has a permission', () => {
     const story = new Story().enrol('a', 'phone', delayOf(5)).wait(1);
-    const hers = story.claim().approve().override('phone', START + 1);
+    const hers = story
+      .claim()
+      .approve()
+      .override('phone', START + 1);
     story.wait(4).renew('a');
     expect(hers.version('a2').state.waitingSince).toBe(story.now);
     story.wait(3).renew('a');
