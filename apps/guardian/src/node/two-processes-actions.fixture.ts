@@ -61,6 +61,7 @@ export const COVERED = {
     'bounce',
     'matchWill',
   ],
+  closedVersions: ['signErasure', 'raiseAllowance'],
   health: ['scrub', 'setAutomaticRepair', 'repair'],
   rollback: ['claimInstance', 'restartAllWaits', 'dropRenewals'],
   reshare: [

@@ -1,9 +1,11 @@
-// The decisions on cases that a guardian with two processes signs.
+// The decisions on cases and closed versions that a guardian with two processes signs.
 import { expect } from '@jest/globals';
 import { encodeBase64url, systemRng } from '@wardkeep/crypto/internal';
 import { buildClaim, signStatement } from '@wardkeep/protocol/internal';
+import { OwnerRepository } from '../modules/backups/storage/owner.repository.js';
 import { FederationService } from '../modules/membership/federation.service.js';
 import { enrolOn } from '../modules/reshare/enrolled.fixture.js';
+import { Database } from '../platform/database/index.js';
 import { IDENTITY } from '../testing/claimants.fixture.js';
 import { APPROVE, DEATH, HEIR } from '../testing/heirs.fixture.js';
 import { eventually, type FederationNode } from '../testing/test-federation.js';
@@ -41,6 +43,7 @@ export async function decideCases(guardians: Guardians): Promise<void> {
   };
   const met = { identity: IDENTITY, method: 'in-person', documents: ['passport'] };
   const claimId = await openClaim(guardians);
+  const since = Date.now();
   await approve(claimId, { decision: 'approve', ...met });
   await ada.act('unlock', { manifestId: manifest.id, limit: 20 }, { params: [claimId] });
   const { federationId } = manifest.body;
@@ -57,7 +60,7 @@ export async function decideCases(guardians: Guardians): Promise<void> {
   };
   const statements = [signStatement<'veto'>(veto as never, ownerKey).text];
   await ada.processes[0].call('public', 'POST', '/v1/statements', { body: { statements } });
-  await ada.act('override', { backupId, ...met }, { params: [claimId] });
+  await ada.act('override', { backupId, since, ...met }, { params: [claimId] });
   expect(await ada.read(`/cases/${claimId}`)).toMatchObject({
     unlocks: [{ limit: 20 }],
     overrides: [{ backupId }],
@@ -98,4 +101,24 @@ export async function decideCases(guardians: Guardians): Promise<void> {
   const will = await enrolOn([ada.other, second, third], { isWill: true });
   await ada.act('matchWill', { backupId: will.manifest.body.header.backupId, ...met }, { params: [claimId] });
   expect((await ada.read(`/cases/${claimId}`)).wills).toMatchObject([{ matchedBy: ['Ada & Co'] }]);
+}
+
+/** Signs for a replaced version and raises its owner's allowance, each on one process, and checks the other. */
+export async function makeRoom({ ada, second, third }: Guardians): Promise<void> {
+  // A claim on her name would rule out the erasure.
+  const identity = { ...IDENTITY, surname: 'Unclaimed' };
+  const nodes = [ada.other, second, third];
+  const first = await enrolOn(nodes, { identity });
+  await enrolOn(nodes, { identity, after: first });
+  const { backupId, ownerKey } = first.manifest.body.header;
+  const [{ closedBy }] = (await ada.read(`/erasures?backupId=${backupId}`)).items;
+  await ada.act('signErasure', { backupId, closedBy: closedBy.id, identities: [identity] });
+  expect((await ada.read('/erasures')).items).toMatchObject([
+    { backupId, versions: [{ manifestId: first.manifest.id, signedBy: [expect.anything()], isAgreed: false }] },
+  ]);
+  const quotaOf = async (node: FederationNode) =>
+    (await node.get(OwnerRepository).find(node.get(Database), ownerKey))!.quota_bytes;
+  const quotaBytes = 2 * (await quotaOf(ada.other));
+  await ada.act('raiseAllowance', { ownerKey, quotaBytes });
+  expect(await quotaOf(ada.other)).toBe(quotaBytes);
 }

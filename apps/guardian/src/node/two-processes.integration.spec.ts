@@ -27,7 +27,7 @@ import { eventually, type FederationNode, isActing, startTestNodes } from '../te
 import type { NodeFederation } from '../testing/test-federation.js';
 import { ADMIN_URL, TwoProcesses } from './two-processes.fixture.js';
 import { COVERED, SINGLE_PROCESS } from './two-processes-actions.fixture.js';
-import { decideCases } from './two-processes-cases.fixture.js';
+import { decideCases, makeRoom } from './two-processes-cases.fixture.js';
 
 describe('operator actions', () => {
   it('are all tested with two processes', () => {
@@ -290,6 +290,11 @@ describeOnPostgres('when requests alternate between two processes of one guardia
   it(
     'builds each decision on those of the other process',
     covering('decisions', () => decideCases({ ada, second, third })),
+  );
+
+  it(
+    'sees the other process’s signature for an erasure, and the allowance that it raised',
+    covering('closedVersions', () => makeRoom({ ada, second, third })),
   );
 
   it(

@@ -38,6 +38,7 @@ interface VersionChoices {
   /** The owner's address for notifications. */
   readonly mail?: string;
   readonly isWill?: boolean;
+  readonly identity?: typeof IDENTITY;
 }
 
 /** A version with the key that signs what its owner says later. */
@@ -51,7 +52,7 @@ export interface Enrolled extends SealedBackup {
 /** Enrols a secret with these guardians. */
 export async function enrolOn(
   nodes: readonly FederationNode[],
-  { after, isCommitted = true, mail, isWill = false }: VersionChoices = {},
+  { after, isCommitted = true, mail, isWill = false, identity = IDENTITY }: VersionChoices = {},
 ): Promise<Enrolled> {
   const [first] = nodes as [FederationNode];
   const membership = await first.get(FederationService).current();
@@ -60,7 +61,7 @@ export async function enrolOn(
   const ownerKey = after?.ownerKey ?? generateSigningKeyPair(systemRng);
   const former = after?.manifest.body.header;
   const number = (former?.backupVersion ?? 0) + 1;
-  const { canonical } = normalizeIdentity(IDENTITY, now);
+  const { canonical } = normalizeIdentity(identity, now);
   const sealed = await sealBackup(
     {
       membership,
