@@ -229,7 +229,7 @@ describeOnBothEngines('when guardians vote', (databases) => {
       expect(await node.claimsShownTo('ada')).toContainEqual({ claimId, backupId, approvals: node.quorum.length });
     });
 
-    it('lists one backup of every owner key before a second one of any', async () => {
+    it('cuts no backup off the list of a name under which a stranger has planted hundreds', async () => {
       await node.enrol();
       const flood = Array.from({ length: 600 }, (_unused, at) => at);
       await node.db.write(async (tx) => {
@@ -245,7 +245,7 @@ describeOnBothEngines('when guardians vote', (databases) => {
       });
       const { lookup_tag: tag } = await node.standing.getClaim(claimId);
       const listed = await node.backups.listByIdentity(node.db, tag!);
-      expect(listed).toHaveLength(512);
+      expect(listed).toHaveLength(flood.length + 1);
       expect(listed.filter(({ owner_key }) => owner_key !== 'planter')).toHaveLength(1);
     });
 

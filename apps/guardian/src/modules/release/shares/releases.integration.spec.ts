@@ -275,6 +275,8 @@ describeOnBothEngines('when shares are released', (databases) => {
       expect(await node.count('statements', "type = 'owner-key'")).toBe(0);
       expect(await node.count('backups', `owner_key = '${textOf(keyOf('ada'))}'`)).toBe(2);
       sealed = newer;
+      expect(await codeOf(async () => takeOver(await node.claimKeyOf(newer)))).toBe('DELAY_NOT_OVER');
+      node.clock.time += DELAY;
       await takeOver(await node.claimKeyOf(newer));
       expect(await node.count('backups', `owner_key = '${textOf(keyOf('new owner'))}'`)).toBe(2);
     });
