@@ -121,7 +121,9 @@ it('shuts him out at once, and also in a claim that he opens after 30 days', asy
   const laterClaim = await claimAsBen();
   await time.pass(61 * DAY);
   for (const claim of [earlierClaim, laterClaim]) {
-    for (const backupId of [savings, will]) expect(await failureOf(open(claim, backupId))).toMatch(/^NotApprovedError/);
+    // An heir is not told of items that are meant for someone else, or for nobody.
+    for (const backupId of [savings, will])
+      expect(await failureOf(open(claim, backupId))).toBe('InputError BACKUP_NOT_FOUND');
     expect(await failureOf(open(claim, photos))).toBe('ok');
   }
 });

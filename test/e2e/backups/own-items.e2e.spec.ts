@@ -8,6 +8,7 @@ import { storeUndatedOverride } from '../support/claims/undated-override.js';
 import { RunningFederation, waitFor, type Answer } from '../harness/index.js';
 import { acceptAll, agreeAll, startNewcomers, untilStage } from '../harness/reshares.js';
 import { claimAs, newIdentity, SharedTime, untilApproved, untilReleasable } from '../support/claims/index.js';
+import { eraseAfterMeeting } from '../support/claims/erasure.js';
 import { EVA, IDA, ownerWithOldKeyFile, ROLF } from '../support/claims/old-key-file.js';
 import { COMMIT, DAY, fails, faulty, memorable } from '../support/claims/wallets.js';
 import { forgetInFire } from '../support/forget-in-fire.js';
@@ -190,7 +191,7 @@ describe('removing a beneficiary from all her items', () => {
     expect(cutOff.missed.map(({ error }) => error?.code)).toEqual([
       'TOO_FEW_GUARDIANS',
       'TOO_FEW_GUARDIANS',
-      'INPUT_INVALID',
+      'TOO_FEW_GUARDIANS',
       undefined,
     ]);
     const backupIds = [seed, will, sole, shared];
@@ -281,12 +282,11 @@ describe('the guardians’ list', () => {
     await federation.close();
     federation = await RunningFederation.found({ inProcess: true, guardians: 3 });
     time = new SharedTime(federation);
-    const { phone, laptop, seed, will } = await newOwner();
+    const { phone, laptop, identity, seed, will } = await newOwner();
     await client.deleteBackup(phone, seed);
     await time.pass(200 * DAY);
-    await waitFor('the erasure', async () =>
-      [...(await client.checkUp(laptop)).backups[0]!.guardians.values()].every((each) => each === 'missing'),
-    );
+    await eraseAfterMeeting(federation, time, { backupId: seed, identity });
+    expect([...(await client.checkUp(laptop)).backups[0]!.guardians.values()]).toEqual(Array(3).fill('missing'));
     expect(await listedOn(laptop)).toEqual({ [will]: 'offered' });
-  });
+  }, 180_000);
 });

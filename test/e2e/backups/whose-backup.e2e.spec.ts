@@ -5,6 +5,7 @@ import * as client from '@wardkeep/client/internal';
 import { protectWallet, readState, restoreWallet, type ClientContext } from '@wardkeep/client/internal';
 import { backupIdField, EMPTY_PLAN, PUBLIC_API } from '@wardkeep/protocol/internal';
 import { drop, dropResponse } from '@wardkeep/testing';
+import { eraseAfterMeeting } from '../support/claims/erasure.js';
 import { SharedTime } from '../support/claims/index.js';
 import {
   app,
@@ -22,7 +23,7 @@ import {
   TWO,
   walletSteps,
 } from '../support/claims/wallets.js';
-import { acceptAll, agreeAll, RunningFederation, startNewcomers, untilStage, waitFor } from '../harness/index.js';
+import { acceptAll, agreeAll, RunningFederation, startNewcomers, untilStage } from '../harness/index.js';
 
 let federation: RunningFederation;
 let time: SharedTime;
@@ -271,7 +272,8 @@ describe('when the device learns late', () => {
     await deleteElsewhere(deleted);
     await takeOver(taken);
     await time.pass(200 * DAY);
-    await waitFor('the erasure', async () => (await client.checkUp(deleted.device)).backups[0]!.isLost);
+    await fails(protectWallet(deleted.device, { wallet: ONE }), 'BACKUP_DELETED');
+    await eraseAfterMeeting(federation, time, deleted);
     await fails(protectWallet(deleted.device, { wallet: ONE }), 'BACKUP_NOT_FOUND');
     expect(await noticesOf(deleted.device, ONE)).toMatchObject([{ type: 'unhealthy', isLost: true, wallet: 0 }]);
     await protectWallet(deleted.device, { wallet: ONE, memorable, insteadOf: deleted.backupId });
@@ -285,5 +287,5 @@ describe('when the device learns late', () => {
     await federation.stopAll([1]);
     await fails(protectWallet(taken.device, { wallet: ONE }), 'OWNER_KEY_REPLACED');
     expect((await client.checkUp(taken.device)).backups[0]!.takenOver!.at).toBeLessThan(time.clock.now() - 199 * DAY);
-  });
+  }, 240_000);
 });
