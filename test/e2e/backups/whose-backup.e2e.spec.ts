@@ -86,7 +86,10 @@ describe.each([
       paths: { recovery: { heirs: false } },
       plan: { owner: { mail: 'ada@example.org' } },
     });
-    expect((await restored(await approvedDevice(identity), { backup: backupId })).wallets).toMatchObject([TWO]);
+    const { wallets, claimId } = await restored(await approvedDevice(identity), { backup: backupId });
+    expect(wallets).toMatchObject([TWO]);
+    // That claim can still open the deleted backup.
+    await client.confirmOwnClaim(device, claimId);
     await fails(protectWallet(device, request), 'OWNER_KEY_REPLACED');
     expect(await protectWallet(device, { ...request, insteadOf: backupId })).toMatchObject({ status: 'enrolled' });
   });

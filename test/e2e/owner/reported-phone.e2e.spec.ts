@@ -220,7 +220,9 @@ it('previews no renewal once guardians refuse its rehearsal for the overridden k
   const her = await robbedOwner(federation, time);
   const { phone, identity, backupId } = her;
   await client.checkIn(phone, backupId);
-  await her.report(await her.claim());
+  const claim = await her.claim();
+  await her.report(claim);
+  await client.confirmOwnClaim(phone, claim.claimId);
   await time.pass(8 * DAY);
   const renewal = { backupId, identity, memorable, secrets: secretsOf('seed') };
   await expect(client.previewRenewal(phone, renewal)).rejects.toMatchObject(REFUSED);

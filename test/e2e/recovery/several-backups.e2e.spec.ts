@@ -19,6 +19,7 @@ import { PUBLIC_API, signResponse } from '@wardkeep/protocol/internal';
 import { drop, dropResponse, withFaults, type Fault } from '@wardkeep/testing';
 import { cp, mkdir, readdir } from 'node:fs/promises';
 import { CorruptGuardian } from '../../faults/corrupt-guardian.js';
+import { withoutAsking } from '../../support/without-asking.js';
 import { claimAs, enrolPerson, joinedDevice, textOf, untilApproved, type Person } from '../support/claims/index.js';
 import { RunningFederation } from '../harness/index.js';
 import { wardkeep } from '../support/wardkeep.js';
@@ -304,9 +305,13 @@ it('counts in a second claim what the same device restored with the first', asyn
 it('keeps a recovery unfinished while the lost device holds a backup that needs a new claim', async () => {
   const first = await enrolPerson(federation);
   const device = await newDevice(first);
-  const { backupId, identity, memorable } = await enrolPerson(federation, { ...first, seed: 'second' });
+  const { backupId, identity, memorable } = await withoutAsking(first.device, () =>
+    enrolPerson(federation, { ...first, seed: 'second' }),
+  );
   const opened = await recover(device, { backup: first.backupId, memorable });
-  await commitRenewal(first.device, { backupId, identity, memorable, secrets: secrets() });
+  await withoutAsking(first.device, () =>
+    commitRenewal(first.device, { backupId, identity, memorable, secrets: secrets() }),
+  );
   expect(await finishRecovery(device, opened)).toBe(false);
   expect((await claimStatus(device)).progress).toMatchObject({
     total: 2,
