@@ -142,7 +142,7 @@ describe('when a check-up finds that the backup was taken over', () => {
     };
     const text = checkUpLines({ ...NO_FINDINGS, backups: [backup] });
     expect(text[0]).toMatch(/^wallet .*taken over on .*2026.* 2 guardians approved/);
-    expect(text.join(' ')).toContain('If that was not you, call your guardians');
+    expect(text.join(' ')).toContain('If that was not you, move your funds to a new wallet and call your guardians');
     expect(text.join(' ')).not.toMatch(/cannot be recovered|rotate/);
   });
 });

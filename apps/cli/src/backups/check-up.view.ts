@@ -145,7 +145,7 @@ function backupLines(backup: CheckUpView['backups'][number]): Line[] {
     const { at, approvals } = takenOver;
     return [
       `${name}: recovered and taken over on ${formatTime(at)}, by a claim that ${String(approvals)} guardians approved. This device is no longer the owner.`,
-      '  If that was not you, call your guardians now; the printed kit says how.',
+      '  If that was not you, move your funds to a new wallet and call your guardians now; the printed kit says how.',
     ];
   }
   if (backup.isErased === true) return [calm(`${name}: erased. Your guardians can no longer open it.`)];

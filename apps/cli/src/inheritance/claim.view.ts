@@ -8,7 +8,7 @@ const MISSING: Readonly<Record<string, string>> = Object.freeze({
   EVIDENCE_MISSING:
     "too few guardians have seen all documents: proof of death, the heirs' identity, and any that the owner required",
   DEATH_UNCHECKED: 'no guardian has checked an official register or seen the original death certificate',
-  EXECUTOR_NOT_NAMED: 'the owner named someone else; a court may appoint a substitute',
+  EXECUTOR_NOT_NAMED: 'the owner has not named you; a court may appoint a substitute',
   JOINS_TOO_FEW: 'more of the heirs must join the claim',
   DELAY_NOT_OVER: 'the waiting time is not over',
   OWNER_NOT_SILENT: 'the owner was active too recently',

@@ -40,12 +40,20 @@ export function ClosedItemCard({ item }: { readonly item: ClosedItem }): React.J
   const self = findSelf(useFederation().data?.config)?.index;
   const { backupId, isWill, closedBy, request, versions, needed } = item;
   const maySign = isAdmin && self !== undefined && isErasureWaitingFor(item, self);
+  const isAllAsked = versions.every(({ backupVersion }) => backupVersion <= (request?.upToVersion ?? 0));
   return (
     <SectionCard
       title={t(isWill ? 'erasures.will' : 'erasures.backup', { reference: backupReference(backupId) })}
       text={t(`erasures.closedBy.${closedBy.kind}`, { time: format.time(closedBy.at) })}
     >
-      <Text>{request === null ? t('erasures.unasked') : t('erasures.asked', { time: format.time(request.at) })}</Text>
+      <Text>
+        {request === null
+          ? t('erasures.unasked')
+          : t(isAllAsked ? 'erasures.asked' : 'erasures.askedPartly', {
+              time: format.time(request.at),
+              version: request.upToVersion,
+            })}
+      </Text>
       <ul className="admin-list">
         {versions.map((version) => (
           <Version key={version.manifestId} version={version} needed={needed} />
