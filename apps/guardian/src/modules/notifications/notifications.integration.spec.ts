@@ -36,11 +36,12 @@ describeOnBothEngines('when people are notified of claims', (databases) => {
     const [mail = ''] = mails;
     expect(mail).toContain('To: ada@example.org');
     expect(mail).toContain('http://127.0.0.1:1/#/backups');
-    // Only the pause link names the claim, in a fragment that no server sees.
-    const [before = '', link = '', ...rest] = mail.replaceAll('=\r\n', '').split(/(#\/pause\/\S+)/);
-    expect(link).toContain(claim.id);
+    // Only the links to veto and to pause name the claim, in fragments that no server sees.
+    const text = mail.replaceAll('=\r\n', '');
+    const fragments = /#\/(?:backups\?|pause\/)\S+/g;
+    expect(text.match(fragments)).toEqual(Array(2).fill(expect.stringContaining(claim.id)));
     for (const secret of ['Löwe', 'Ada Maria', '1984', 'Cara', claim.id])
-      expect([before, ...rest].join()).not.toContain(secret);
+      expect(text.replace(fragments, '')).not.toContain(secret);
     expect(await read()).toEqual(['ada@example.org: Wardkeep: Someone is trying to recover your backup']);
     for (const index of others) await node.voteAs(index, claim.id);
     await node.sweeper.sweep();
