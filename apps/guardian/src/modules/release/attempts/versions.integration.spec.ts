@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { blind, encodeBase64url, systemRng, utf8, type Blinded } from '@wardkeep/crypto/internal';
 import type { BuiltClaim, SealedBackup } from '@wardkeep/protocol/internal';
-import { codeOf, EPOCHS, keyOf, textOf } from '../../../testing/claimants.fixture.js';
+import { codeOf, DELAY, EPOCHS, keyOf, textOf } from '../../../testing/claimants.fixture.js';
 import { startClaimed, type RecoveryNode } from '../../../testing/claims-node.fixture.js';
 import { describeOnBothEngines, epochsOn } from '../../../testing/databases.js';
 import { insertRow, listRows } from '../../../testing/tables.js';
@@ -125,6 +125,8 @@ describeOnBothEngines('when a backup has several versions', (databases) => {
       await node.approve(built.claim.id);
       await ask(attemptOn(sealed, LIMIT));
       await replace();
+      expect(await codeOf(() => ask(attemptOn(newer, 1)))).toBe('DELAY_NOT_OVER');
+      node.clock.time += DELAY;
       expect(await codeOf(() => ask(attemptOn(newer, 1)))).toBe('ok');
       await restoreByOverride();
       expect(await codeOf(() => ask(attemptOn(newer, 2)))).toBe('PATH_LOCKED');
