@@ -24,6 +24,8 @@ interface Case extends Prepared {
   allowed: readonly ('before' | 'after')[];
   /** The secret that each person got a year later. */
   readonly opened: string[];
+  /** The manifests of the versions that they opened. */
+  readonly current: Set<string>;
   readonly notes: string[];
 }
 
@@ -80,18 +82,31 @@ export class Sweep {
       )
       .filter(({ name }) => only.test(name));
     const cases = await inGroups(plans, async (plan): Promise<Case> => {
-      return { ...plan, ...(await this.#prepare()), allowed: ['before', 'after'], opened: [], notes: [] };
+      return {
+        ...plan,
+        ...(await this.#prepare()),
+        allowed: ['before', 'after'],
+        opened: [],
+        current: new Set(),
+        notes: [],
+      };
     });
     await pass(this.operation.waitDays ?? DUE_DAYS.owner);
     return cases;
   }
 
-  #judge({ name, owner, allowed, opened, notes }: Case, held: readonly ReadonlyMap<string, boolean>[]): string[] {
+  #judge(
+    { name, owner, allowed, opened, current, notes }: Case,
+    held: readonly ReadonlyMap<string, boolean>[],
+  ): string[] {
     const expected = allowed.map((state) => describe(openingsOf(this.operation[state])));
     if (!expected.includes(describe(opened)))
       return [`${name}: ${describe(opened)}; expected: ${expected.join(', or ')} (${notes.join(', ')})`];
-    const holders = [...owner.connection.manifestIds].map((id) => held.filter((pieces) => pieces.has(id)).length);
-    const isWhole = holders.filter((count) => count > 0).join() === (opened.length === 0 ? '' : String(held.length));
+    const staged = [...owner.connection.manifestIds];
+    const holders = staged.map((id) => held.filter((pieces) => pieces.has(id)).length);
+    // Her first version stays even if it is closed, since no guardian has met her. Nothing stays of an abandoned attempt.
+    const isKept = (id: string, at: number): boolean => current.has(id) || (at === 0 && this.operation.before !== null);
+    const isWhole = staged.every((id, at) => holders[at] === (isKept(id, at) ? held.length : 0));
     return isWhole ? [] : [`${name}: its versions are held by ${holders.join(', ')} guardians (${notes.join(', ')})`];
   }
 }
@@ -160,9 +175,13 @@ async function claimAll(cases: readonly Case[]): Promise<void> {
       : [{ memorable: memorableOf('old') }, { memorable: memorableOf('new') }]) {
       const refused = await inGroups(waiting, async (claim) => {
         const outcome = await attempt(recover(claim.device, { ...words, afterwards: 'install' }));
-        if (outcome instanceof ClientError) claim.each.notes.push(`${claim.who}: ${outcome.code}`);
-        else claim.each.opened.push(`${claim.who} gets the ${fromUtf8(outcome.secrets[0]!.bytes.reveal())} secret`);
-        return outcome instanceof ClientError ? [claim] : [];
+        if (outcome instanceof ClientError) {
+          claim.each.notes.push(`${claim.who}: ${outcome.code}`);
+          return [claim];
+        }
+        claim.each.opened.push(`${claim.who} gets the ${fromUtf8(outcome.secrets[0]!.bytes.reveal())} secret`);
+        claim.each.current.add(outcome.manifestId);
+        return [];
       });
       waiting = refused.flat();
     }

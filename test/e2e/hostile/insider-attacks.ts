@@ -49,8 +49,8 @@ export function insiderAttacks(siege: () => FederationUnderAttack): void {
     };
     await siege().during(async () => {
       expect(await flood((at) => key.policy({ delaySeconds: 3600 }, at))).toEqual({
-        ok: 15,
-        STATEMENTS_TOO_FAST: 241,
+        ok: 16,
+        STATEMENTS_TOO_FAST: 240,
       });
       expect(await flood(() => key.checkIn())).toEqual({ ok: 1, STATEMENTS_TOO_FAST: 255 });
       expect(await flood(() => key.veto(claim.claimId))).toEqual({ BACKUP_NOT_CLAIMED: 256 });

@@ -4,6 +4,7 @@ import {
   checkUp,
   claimStatus,
   commitRenewal,
+  confirmOwnClaim,
   deleteBackup,
   readState,
   recover,
@@ -41,6 +42,8 @@ describe('when somebody loses their phone while two guardians are down', () => {
   let phone: ClientContext;
   let claim: TestClaim;
   let laptop: ClientContext;
+  /** From a third device. */
+  let next: TestClaim;
 
   beforeAll(async () => {
     federation = await RunningFederation.found({ policies: { recoveryDelaySeconds: DELAY_MS / 1000 } });
@@ -106,7 +109,7 @@ describe('when somebody loses their phone while two guardians are down', () => {
       /OWNER_KEY_REPLACED|TOO_FEW_GUARDIANS/,
     );
     expect(await failureOf(deleteBackup(phone, backupId))).toBe('RefusedError OWNER_KEY_REPLACED');
-    const next = await claimAs(federation, identity, { device: await time.device(), approvedBy: [2, 3, 5] });
+    next = await claimAs(federation, identity, { device: await time.device(), approvedBy: [2, 3, 5] });
     await untilApproved(federation, next, [2, 3, 5]);
     expect(await failureOf(veto(phone, { claimId: next.claimId, backupId }))).toBe('RefusedError WRONG_SIGNER');
     expect((await checkUp(phone)).backups).toMatchObject([{ healthy: 0, isRecoverable: false }]);
@@ -116,6 +119,8 @@ describe('when somebody loses their phone while two guardians are down', () => {
   it('rotates to new keys and shards everywhere as soon as one more guardian is up', async () => {
     await federation.startAll([4]);
     const [before] = (await readState(laptop)).backups;
+    await expect(resumeEnrolment(laptop, undefined, { minReceipts: 4 })).rejects.toThrowCode('CLAIM_OPEN');
+    await confirmOwnClaim(laptop, next.claimId);
     expect(await resumeEnrolment(laptop, undefined, { minReceipts: 4 })).toMatchObject({
       backupId: person.backupId,
       backupVersion: 2,
