@@ -45,7 +45,7 @@ function defaultOf({ name, lines }: Declaration): string[] {
   if (DEFAULTS[name] === undefined) return [];
   const values = new Map(Object.entries(DEFAULTS[name]).map(([key, value]) => [snake(key), value]));
   const fields = [...lines.join('\n').matchAll(/pub (\w+): (\w+)/g)].map(
-    ([, field, type]) => `${field}: ${literal(values.get(field!) ?? null, type!)},`,
+    ([, field, type]) => `${field}: ${literal(values.get(field!) ?? (type === 'bool' ? false : null), type!)},`,
   );
   const body = ['fn default() -> Self {', ...indent(['Self {', ...indent(fields), '}']), '}'];
   return ['', `impl Default for ${name} {`, ...indent(body), '}'];

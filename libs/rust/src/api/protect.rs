@@ -110,7 +110,7 @@ impl Default for InheritancePolicy {
         Self {
             approvals: None,
             executors: vec![],
-            names_nobody: None,
+            names_nobody: false,
             not_before: None,
             papers: vec![],
             silence_seconds: 0,
