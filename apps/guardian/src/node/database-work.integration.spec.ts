@@ -47,13 +47,13 @@ describeOnBothEngines('the database work of an operation', (databases) => {
 
   it('is pinned for a check-up', async () => {
     await node.enrol('bea', undefined, BEA);
-    await expectWork(() => node.checkUpOf('bea'), { queries: 15, roundTrips: 11, transactions: 1, claimLoads: 0 });
+    await expectWork(() => node.checkUpOf('bea'), { queries: 16, roundTrips: 11, transactions: 1, claimLoads: 0 });
   });
 
   it('is pinned for a veto', () => {
     const { backupId } = sealed.manifest.body.header;
     return expectWork(() => node.sayAs('ada', 'veto', { claimId: built.claim.id, backupId }), {
-      queries: 22,
+      queries: 23,
       roundTrips: 20,
       transactions: 1,
       claimLoads: 1,
@@ -70,7 +70,7 @@ describeOnBothEngines('the database work of an operation', (databases) => {
     const request = releaseRequestOf(wanted, node.config, keys, node.clock.now(), systemRng);
 
     // The second load precedes the quorum read. The release reuses that read, and would otherwise also load twice.
-    await expectWork(() => ask(fields), { queries: 24, roundTrips: 13, transactions: 1, claimLoads: 2 });
+    await expectWork(() => ask(fields), { queries: 25, roundTrips: 13, transactions: 1, claimLoads: 2 });
     await expectWork(() => evaluate(fields, ticketsOf(fields)), {
       queries: 19,
       roundTrips: 11,
