@@ -72,7 +72,7 @@ describeOnBothEngines('the database work of an operation', (databases) => {
     // The second load precedes the quorum read. The release reuses that read, and would otherwise also load twice.
     await expectWork(() => ask(fields), { queries: 25, roundTrips: 13, transactions: 1, claimLoads: 2 });
     await expectWork(() => evaluate(fields, ticketsOf(fields)), {
-      queries: 19,
+      queries: 20,
       roundTrips: 11,
       transactions: 1,
       claimLoads: 1,

@@ -106,6 +106,18 @@ const OWNER: readonly Row[] = [
   ['checkInForOwner', 'carry', (device, backupId) => client.checkInForOwner(device, [backupId]), []],
   ['veto', 'carry', (device, backupId) => client.veto(device, { claimId: OTHER_CLAIM, backupId }), []],
   ['deleteBackup', 'carry', (device, backupId) => client.deleteBackup(device, backupId), []],
+  [
+    'requestErasure',
+    'carry',
+    async (device, backupId) => {
+      await client.changeState(device, (state) => ({
+        ...state,
+        backups: state.backups.map((backup) => ({ ...backup, endsAt: device.clock.now() })),
+      }));
+      return client.requestErasure(device, backupId);
+    },
+    [],
+  ],
   ['sendMailCode', 'checkUp', (device, backupId) => client.sendMailCode(device, backupId), [newcomerMails]],
   [
     'subscribeToPush',
