@@ -37,6 +37,11 @@ const COMMON: Readonly<Record<string, string>> = {
 
 /** By Rust type. The empty key is the type itself, and the others are members or literals as TypeScript spells them. */
 const DOCS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  AnswerReleaseAnswer: {
+    '': "The owner's answer to the warning that someone has opened a backup.",
+    mine: 'She opened it herself, on another device.',
+    moved: 'She has moved her funds.',
+  },
   AwaitedGuardian: { name: 'The name that he chose.', contact: 'How to reach him. It may be empty.' },
   BackupSecret: { bytes: 'The secret itself.' },
   CheckInResult: { outcomes: 'One for each guardian.' },

@@ -19,6 +19,7 @@ const PASSED_ON: Readonly<Record<string, readonly string[]>> = {
 
 /** Error classes that have one code. */
 const CODE_OF_CLASS: Readonly<Record<string, string>> = {
+  ClaimOpenError: 'CLAIM_OPEN',
   FederationSplitError: 'FEDERATION_SPLIT',
   TooFewGuardiansError: OFFLINE,
   WrongMemorableError: 'WRONG_MEMORABLE',

@@ -21,6 +21,8 @@ impl Client {
     /// - [`ErrorCode::BackupNotFound`]: No matching backup exists under this identity.
     /// - [`ErrorCode::ChangeNotConfirmed`]: A change would replace, drop or loosen something, and the owner has not
     ///   agreed to these differences.
+    /// - [`ErrorCode::ClaimOpen`]: A claim is open under the owner's name. Ask her, veto it or confirm that it is
+    ///   hers, and repeat the call.
     /// - [`ErrorCode::ConditionsUnconfirmed`]: A thief may have set the conditions of a recovered backup or will.
     ///   Choose your own conditions, or your own version.
     /// - [`ErrorCode::FedimintWalletInvalid`]: A Fedimint wallet's mnemonic, invite, app or wallet number is

@@ -12,6 +12,8 @@ impl Client {
     ///
     /// Besides [those of every call](Client#errors), these are likely:
     ///
+    /// - [`ErrorCode::ClaimOpen`]: A claim is open under the owner's name. Ask her, veto it or confirm that it is
+    ///   hers, and repeat the call.
     /// - [`ErrorCode::NotEnrolled`]: The device has no such backup, owner key or pending enrolment.
     /// - [`ErrorCode::NotJoined`]: The device has not joined that federation, or the federation is ambiguous.
     /// - [`ErrorCode::OwnerKeyReplaced`]: Another owner key now controls the backup.
@@ -190,11 +192,14 @@ pub struct VetoOutcome {
     pub outcome: OutcomeKind,
 }
 
+/// The owner's answer to the warning that someone has opened a backup.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 #[serde(rename_all = "kebab-case")]
 pub enum AnswerReleaseAnswer {
+    /// She opened it herself, on another device.
     Mine,
+    /// She has moved her funds.
     Moved,
 }
 
