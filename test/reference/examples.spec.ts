@@ -11,7 +11,7 @@ import { sourcesOf } from './source.js';
 const PRELUDE = `
 import { createReadStream } from 'node:fs';
 import { ${Object.keys(client).join(', ')} } from '@wardkeep/client';
-import type { ClientContext, FedimintMeta, Recovered, SecretToEnrol } from '@wardkeep/client';
+import type { ClientContext, FedimintMeta, Recovered, SecretToEnrol, WalletNotice } from '@wardkeep/client';
 import { startClient } from '@wardkeep/client/browser';
 import { recoverFromShares } from '@wardkeep/client/emergency';
 import { fileStore } from '@wardkeep/client/node';
@@ -28,6 +28,8 @@ declare const paths: string[], photo: Uint8Array, file: { name: string; bytes: U
 declare const registration: ServiceWorkerRegistration, applicationServerKey: string;
 declare function save(label: string, bytes: SecretBytes): Promise<void>;
 declare function saveToWallet(secrets: Recovered['secrets']): Promise<void>;
+declare const words: string[], notice: WalletNotice;
+declare function askOwner(question: string): Promise<string>;
 declare function ownerDisowns(claimId: string): Promise<boolean>;
 declare function ownerWants(backupId: string): Promise<boolean>;`;
 
