@@ -222,6 +222,8 @@ export const EVENTS: Record<string, { can(h: History): boolean; play(h: History)
     can: (h) => h.approvedAt !== null,
     play(h) {
       [h.approvedAt, h.askedAt] = [null, h.today];
+      // The thief of a guardian's keys may have signed a match too.
+      h.matchedAt.clear();
       h.story.reshare({ afterTheft: true });
     },
   },
