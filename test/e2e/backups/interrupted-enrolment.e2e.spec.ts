@@ -4,6 +4,7 @@ import {
   checkUp,
   claimStatus,
   commitRenewal,
+  confirmOwnClaim,
   enrol,
   joinAndEnrol,
   readState,
@@ -129,6 +130,11 @@ describe('when a device crashes at each step of an enrolment', () => {
       );
       if (older === null) throw new Error('nothing is enrolled');
       await untilReady(older.backupId);
+      // The recoveries that test her backup are her own.
+      await runUntilCrash(await CrashingDevice.start(folder), async (context) => {
+        for (const { claimId } of (await checkUp(context)).claims) await confirmOwnClaim(context, claimId);
+        return older;
+      });
       const request = { backupId: older.backupId, identity, memorable, secrets: [secretOf(fresh)] };
       const device = await CrashingDevice.start(folder, death);
       const newer = await runUntilCrash(device, (context) => commitRenewal(context, request));
