@@ -1,4 +1,4 @@
-// Scripted lives in which the owner's device signs while a claim is open (promises 5 and 8).
+// Scripted lives in which the owner's device signs while a claim is open (promises 4, 5 and 8).
 import * as the from './commands/index.js';
 import { concludeClaims } from './random-life.js';
 import type { Script } from './run-life.js';
@@ -27,6 +27,17 @@ export const CLAIMED_OWNER_LIVES: Readonly<Record<string, Script>> = {
     enrol('Ada'),
     on('Ada', the.claimAsOwner, QUORUM),
     on('Ada', the.renewAlive, terms()),
+    concludeClaims,
+    opened([1]),
+  ),
+  'new-phone-after-release': script(
+    '2-of-3',
+    enrolWill('Ada'),
+    inherit('Ada'),
+    concludeClaims,
+    on('Ada', the.addDevice, { terms: terms(), withWill: true }),
+    on('Ada', the.match),
+    wait(61),
     concludeClaims,
     opened([1]),
   ),

@@ -11,7 +11,7 @@ export function areLinked({ items }: OwnerHistory, key: number, other: number, u
 }
 
 /** Whether what a key did at a time bears on an item. Room: keys that were linked only later may be one owner's or not. */
-export const isOfSameOwner = ({ owner, item, bound }: Reading, { key, at }: Pick<Act, 'key' | 'at'>): boolean =>
+const isOfSameOwner = ({ owner, item, bound }: Reading, { key, at }: Pick<Act, 'key' | 'at'>): boolean =>
   areLinked(owner, key, item.versions[0]!.key, bound === 'latest' ? Infinity : Math.max(at, item.versions[0]!.at));
 
 export const keyOf = (item: Item, at: number): number =>

@@ -18,7 +18,7 @@ import {
 import { counts } from './keys.js';
 import { isDisproved, isRejected, lastLowering, quorumAt, upheld } from './quorums.js';
 import { isDeletedFor, mustBeKept } from './retention.js';
-import { afterPause, endFrom, endOfHolds, endOfWait, releasesOf } from './wait.js';
+import { afterPause, endFrom, endOfHolds, endOfWait } from './wait.js';
 import { longestWillWait, willDueAt, willKeptUntil, willsOf } from './wills.js';
 
 /** The path whose words a claimant needs. */
@@ -35,7 +35,7 @@ export interface Expectation {
 
 function findVersionObstacle(reading: Reading, version: Version): string | null {
   const { claim, item, bound } = reading;
-  const releases = lineageOf(claim).flatMap((each) => releasesOf(reading, each));
+  const releases = lineageOf(claim).flatMap((each) => each.releases);
   if (version.isRenamed === true) return 'it carries another name';
   if (releases.some(({ at }) => at < version.at)) return 'it was committed after a release to this claim (promise 4)';
   if (claim.openedAt < (version.broughtBackAt ?? 0)) return 'it was brought back after the claim opened';

@@ -1,7 +1,6 @@
 // The end of a claim's wait (promises 2, 4 and 5).
 import { approvedAt, bindingPolicies, bindingWills, rightOf, sinceOpened } from './conditions.js';
 import {
-  type Claim,
   type Situation,
   dateOf,
   DAY,
@@ -13,7 +12,7 @@ import {
   lineageOf,
   waitsRestartedAt,
 } from './history.js';
-import { actsOf, counts, isOfSameOwner } from './keys.js';
+import { actsOf, counts } from './keys.js';
 
 const HOLD = 14 * DAY;
 const PAUSE = 7 * DAY;
@@ -40,10 +39,6 @@ function periodOf(reading: Reading): number {
   const shortest = claim.kind === 'inheritance' && item.form === 'no-phrase' ? SHORTEST_WITHOUT_PHRASE : 0;
   return Math.max(shortest, ...days.map((each) => each * DAY));
 }
-
-/** What a claim has opened of the item's owner. */
-export const releasesOf = (reading: Reading, { releases }: Claim): Claim['releases'] =>
-  releases.filter(({ version, at }) => isOfSameOwner(reading, { key: version.key, at }));
 
 /** Every version has a whole period of its own (promise 4). */
 const startOf = (reading: Reading, version: Version, decidedAt: number): number =>

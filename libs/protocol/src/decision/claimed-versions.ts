@@ -199,8 +199,8 @@ function findSupersession(subject: ItemVersion, history: ClaimHistory): 'replace
 }
 
 /**
- * Once a claim has opened one of the owner's items, neither it nor its continuations open a version that she commits
- * afterwards, of any item (promise 4). That includes every version made by a key that the claim installed.
+ * Once a claim has opened an item, neither it nor its continuations open a version that is committed afterwards (promise 4).
+ * The key does not matter, because she may start again on a new phone. A key that the claim installed is always later.
  */
 function isBarredByFreshStart({ item, version }: ItemVersion, { ownOpenings, installedKeys }: ClaimHistory): boolean {
   if (installedKeys.has(version.madeBy)) return true;

@@ -246,9 +246,9 @@ describe('promise 4: a fresh start', () => {
     story.wait(30);
     claim.open('a1');
     story.renew('a').wait(1).renew('b').renew('z').erase('a1').erase('b1').erase('z1');
-    expect(claim.outlook()).toEqual({ a2: SUPERSEDED, b2: SUPERSEDED, z2: 61 });
+    expect(claim.outlook()).toEqual({ a2: SUPERSEDED, b2: SUPERSEDED, z2: SUPERSEDED });
     expect(claim.version('b2').unclaimable).toBe('after-release');
-    expect(story.heirs(story.heirs(claim)).outlook()).toEqual({ a2: SUPERSEDED, b2: SUPERSEDED, z2: 61 });
+    expect(story.heirs(story.heirs(claim)).outlook()).toEqual({ a2: SUPERSEDED, b2: SUPERSEDED, z2: SUPERSEDED });
     expect(rival.outlook()).toEqual({ a2: 60, b2: 61, z2: 61 });
   });
 
@@ -272,11 +272,20 @@ describe('promise 4: a fresh start', () => {
     expect([claim.open('a1', [4]).outlook().b2, claim.derive().state.status]).toEqual([SUPERSEDED, 'approved']);
   });
 
-  it('applies the release of an item that this node never held to every owner', () => {
+  it('counts the opening of an item that this node never held', () => {
     const story = twoItems();
     const [released, asked] = [story.claim().approve().open('x1'), story.claim().approve().open('y1', ['claimant'])];
     story.wait(2).renew('a');
-    expect([released.outlook().a2, asked.outlook().a2]).toEqual([SUPERSEDED, 3]);
+    expect([released.outlook().a2, asked.outlook().a2]).toEqual([SUPERSEDED, SUPERSEDED]);
+  });
+
+  it('keeps what she saves on a new phone from the claim that has opened her backup, but not her earlier items', () => {
+    const story = new Story().enrol('a').enrol('b', 'laptop');
+    const claim = story.claim().approve();
+    story.wait(1);
+    claim.open('a1');
+    story.wait(1).enrol('c', 'new');
+    expect(claim.outlook()).toEqual({ a1: 1, b1: 1, c1: SUPERSEDED });
   });
 
   it('serves a recovery what it opened until a second renewal, and nothing that its key made', () => {

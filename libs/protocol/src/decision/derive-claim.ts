@@ -12,7 +12,7 @@
 import { hasRecordGap, memoryOf } from '../membership/memory.js';
 import { isAtStake, lineageOf, versionsUnder, type ClaimedVersion } from './claimed-versions.js';
 import { approvalsVoidedAt, deadlineOf, defaultsSince } from './owner/federation-history.js';
-import { isOfOwner, openingsOf, type Opening } from './owner/fresh-start.js';
+import { openingsOf, type Opening } from './owner/fresh-start.js';
 import { takeOversOf } from './owner/key-chain.js';
 import { deriveOwners, type OwnerState } from './owner/owner-state.js';
 import type { ClaimRecord, ItemRecord, ReleaseRecord } from './owner/records.js';
@@ -49,11 +49,7 @@ export function deriveClaim(record: ClaimRecord, identity: IdentityRecord, viewp
   const owners = ownersFor(record, identity, now);
   const claim = withEarlierExpiry(record, identity, viewpoint);
   const openings = openingsOf(evidenceOfOpenings(claim, identity), membership);
-  const unplaced = unplacedReleases(openings, owners);
-  const versions = owners.flatMap((owner) => {
-    const own = [...openings.filter((opening) => isOfOwner(owner, opening)), ...unplaced];
-    return versionsUnder(claim, owner, own, viewpoint);
-  });
+  const versions = owners.flatMap((owner) => versionsUnder(claim, owner, openings, viewpoint));
   const wills = owners.flatMap((owner) => willsUnder(claim, owner, viewpoint));
   const { claimId, kind, openedAt, admittedAt, ballots } = claim;
   const memory = memoryOf(membership);
@@ -114,11 +110,6 @@ function evidenceOfOpenings(claim: ClaimRecord, { items }: IdentityRecord): Rele
     .filter(({ isUnopened }) => isUnopened !== true)
     .map((each) => ({ ...each, by: 'claimant' as const }));
   return [...lineageOf(claim).flatMap((each) => each.releases), ...takeOvers];
-}
-
-/** The release of an item that was erased before this node joined counts for every owner under the name (promise 4). */
-function unplacedReleases(openings: readonly Opening[], owners: readonly OwnerState[]): Opening[] {
-  return openings.filter((each) => each.isReleased && !owners.some((owner) => isOfOwner(owner, each)));
 }
 
 /**

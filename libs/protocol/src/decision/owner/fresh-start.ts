@@ -1,6 +1,6 @@
 /** The effect of a release on the versions that the owner commits afterwards. Times are milliseconds since 1970. */
 import type { Membership } from '../../membership/membership.js';
-import type { ItemState, OwnerState } from './owner-state.js';
+import type { ItemState } from './owner-state.js';
 import type { ReleaseRecord } from './records.js';
 import type { VersionState } from './versions.js';
 
@@ -44,10 +44,7 @@ export const versionNumberOf = ({ record }: ItemState, { manifestId }: Opening):
 export const isItemReleased = (item: ItemState, records: readonly ReleaseRecord[], membership: Membership): boolean =>
   openingsOf(records, membership).some((each) => each.isReleased && versionNumberOf(item, each) !== undefined);
 
-export const isOfOwner = ({ items }: OwnerState, opening: Opening): boolean =>
-  items.some((item) => versionNumberOf(item, opening) !== undefined);
-
-/** Whether the owner committed a version after one of her items was opened, which is a fresh start (promise 4). */
+/** Whether a version was committed after an opening, of whichever item, which is a fresh start (promise 4). */
 export function isCommittedAfter(version: VersionState, item: ItemState, opening: Opening): boolean {
   const openedNumber = versionNumberOf(item, opening);
   const isLaterInTime = version.committedAt > opening.at;
