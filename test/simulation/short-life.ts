@@ -16,7 +16,7 @@ type Menu = Readonly<Record<number, readonly Command[]>>;
 
 const BEFORE: Menu = {
   1: [the.failRenewal, the.failCommit, the.remove, the.plant, the.goOffline, the.renew, the.changeTerms],
-  2: [the.changePlan, the.die, the.wait],
+  2: [the.changePlan, the.die, the.wait, the.removeBeneficiaries, the.erase],
   4: [the.addItem, the.fillMailbox, the.stealDevice],
 };
 /** A claim that all approve and only time holds back, so that a wrong date shows. */
@@ -38,6 +38,8 @@ const DURING: Menu = {
     the.addItem,
     the.renew,
     the.changePlan,
+    the.removeBeneficiaries,
+    the.erase,
     the.failRenewal,
     the.checkIn,
     the.checkInAlive,
@@ -60,7 +62,7 @@ const DURING: Menu = {
 };
 const RESHARE: Menu = { 1: [the.spam, the.stall, the.plantOddParts, the.replace], 2: [the.stealNode], 3: [the.resize] };
 const AFTER: Menu = {
-  1: [the.addItem, the.veto, the.checkUp, the.wait, the.continueClaim],
+  1: [the.addItem, the.addDevice, the.erase, the.veto, the.checkUp, the.wait, the.continueClaim],
   2: [the.renew],
   9: [the.comeBack],
 };
