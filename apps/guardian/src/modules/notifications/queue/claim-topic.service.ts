@@ -56,7 +56,7 @@ export class ClaimTopicService {
       membership,
       since: claim.opened_at,
       backups: (await this.listWarned(snapshot)).filter((row) => isCovered(row.backup_id)),
-      derived: snapshot.backups,
+      derived: [...snapshot.backups, ...snapshot.wills],
       date: earliest(...items.map(dueAt)),
       finishedAt: await this.#findFinish(notification, snapshot, items),
       items: {

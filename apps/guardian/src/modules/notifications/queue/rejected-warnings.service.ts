@@ -43,7 +43,7 @@ export class RejectedWarningsService {
     const backups = (await this.topics.listWarned(snapshot)).filter((row) =>
       due.some(({ backupId }) => backupId === null || backupId === row.backup_id),
     );
-    const people = await this.people.list(snapshot.claim, backups, snapshot.backups);
+    const people = await this.people.list(snapshot.claim, backups, [...snapshot.backups, ...snapshot.wills]);
     const owners = new Set(people.flatMap(({ place, recipient }) => (place.role === 'owner' ? recipient : [])));
     const results = (await this.notifications.listResults(this.database, snapshot.claim.claim_id)).filter(
       ({ recipient }) => owners.has(recipient) || recipient.startsWith(PUSH_PREFIX),

@@ -1,6 +1,6 @@
 import type { ClaimKind, Membership } from '@wardkeep/protocol/internal';
 import type { BackupRow } from '../../backups/storage/backup.repository.js';
-import type { ClaimSnapshot } from '../../claims/status/claim-snapshot.js';
+import type { ClaimSnapshot, ItemSnapshot } from '../../claims/status/claim-snapshot.js';
 import type { Notification } from './notification.repository.js';
 
 /** A claim reaches items one after another. Within this time, people are told of the first only. */
@@ -38,7 +38,7 @@ export interface Topic {
   /** The time of a release or of a claim's end. */
   readonly finishedAt?: number | undefined;
   /** Versions that were derived on the way. */
-  readonly derived?: ClaimSnapshot['backups'];
+  readonly derived?: readonly ItemSnapshot[];
   /** The release time or the owner's deadline, in milliseconds since 1970; null if not yet known. */
   readonly date: number | null;
   readonly membership: Membership;
