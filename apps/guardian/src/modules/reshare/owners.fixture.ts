@@ -50,6 +50,7 @@ import { OwnerClaimsRegistry } from '../backups/enrolment/owner-claims.registry.
 import { StagingService } from '../backups/enrolment/staging.service.js';
 import { PlanService } from '../backups/policies/plan.service.js';
 import { BackupRepository } from '../backups/storage/backup.repository.js';
+import { ClaimExpiryWorker } from '../claims/retention/claim-expiry.worker.js';
 import { VersionErasureService } from '../claims/retention/version-erasure.service.js';
 import { ClaimIntakeService } from '../claims/intake/claim-intake.service.js';
 import { ClaimStatusService } from '../claims/status/claim-status.service.js';
@@ -182,6 +183,8 @@ export class Owner {
   /** Every guardian signs for her closed versions, and erases them, `version` included. */
   async erase(version = this.sealed): Promise<void> {
     const { backupId, life } = this;
+    // Nothing is erased during a claim, and only a sweep ends those that have run out.
+    for (const node of life.guardians) await node.get(ClaimExpiryWorker).sweep();
     for (const node of life.guardians) {
       const [item] = (await node.admin<ErasuresResponse>('GET', `/erasures?backupId=${backupId}`)).items;
       // The others may have been a quorum.
@@ -217,9 +220,12 @@ export class Owner {
     return this.#onEach(async (node) => (await this.rowOn(node))?.status);
   }
 
-  /** The claims that each guardian lists in a check-up by a device that holds only this backup. */
+  /** The running claims that each guardian lists in a check-up by a device that holds only this backup. */
   listedClaims() {
-    return this.#onEach(async (node) => (await node.get(OwnerClaimsRegistry).find([(await this.rowOn(node))!])).claims);
+    return this.#onEach(async (node) => {
+      const { claims } = await node.get(OwnerClaimsRegistry).find([(await this.rowOn(node))!]);
+      return claims.filter(({ status }) => status !== 'released' && status !== 'vetoed');
+    });
   }
 
   /** Instruction of the plan in force, as each guardian reads it. */

@@ -156,7 +156,7 @@ describeOnBothEngines('mail to an owner about a claim', (databases) => {
     await her.mail.settle();
     expect(await node.count('owner_notices')).toBe(1);
     expect(await node.count('owner_notices', `backup_id = '${idOf(her.first)}'`)).toBe(1);
-    expect(mails.map((mail) => mail.includes('Pause the claim'))).toEqual(
+    expect(mails.map((mail) => mail.replaceAll('=\r\n', '').includes('Pause the claim'))).toEqual(
       mails.map((mail) => mail.includes('To: ada@')),
     );
   });
