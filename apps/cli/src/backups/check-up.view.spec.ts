@@ -202,6 +202,14 @@ it.each([
   expect(line?.includes('--resume')).toBe(isAdvised);
 });
 
+it('advises the command that began a pending attempt', () => {
+  const attempt = { backupId: 'b' as BackupId, label: '', status: 'needs-owner', code: null } as const;
+  expect([...enrolmentLines([attempt]), ...enrolmentLines([attempt], [attempt])]).toEqual([
+    expect.stringContaining('wardkeep enrol --resume'),
+    expect.stringContaining('wardkeep renew --resume'),
+  ]);
+});
+
 it('names the refusal that stopped a pending enrolment', () => {
   const attempt = { backupId: 'b' as BackupId, label: '', status: 'needs-owner', code: 'OWNER_KEY_REPLACED' } as const;
   expect(enrolmentLines([attempt])).toEqual([expect.stringContaining('OWNER_KEY_REPLACED')]);

@@ -4,6 +4,7 @@ const ENROLMENT_TEXTS = {
   finished: 'finished now; the guardians are back.',
   waiting: 'NOT FINISHED; too few guardians respond. The next check-up tries again.',
   'needs-owner': 'NOT FINISHED. To continue: wardkeep renew --resume --backup ID',
+  unfinished: 'NOT FINISHED. To continue: wardkeep enrol --resume --backup ID',
   outdated:
     'CANNOT BE FINISHED; it has expired, or the conditions or guardians have changed since. Repeat wardkeep renew.',
   'never-enrolled':
@@ -21,10 +22,12 @@ export const enrolmentLines = (
   backups: readonly { readonly backupId: string }[] = [],
 ): string[] =>
   attempts.map(({ label, backupId, status, code, obstacle }) => {
-    const outdated = backups.some((each) => each.backupId === backupId) ? 'outdated' : 'never-enrolled';
+    const isRenewal = backups.some((each) => each.backupId === backupId);
+    const outdated = isRenewal ? 'outdated' : 'never-enrolled';
     const isGone = code === 'BACKUP_DELETED' || code === 'OWNER_KEY_REPLACED';
     const state = isGone ? 'gone' : code === 'ENROLMENT_OUTDATED' ? outdated : (obstacle ?? status);
     const failure = (isGone || state === 'needs-owner') && code !== null ? `failed with ${code}. ` : '';
     const cause = code === 'CHANGE_NOT_CONFIRMED' ? OVERTAKEN : failure;
-    return `${label} (${backupId}): ${cause}${ENROLMENT_TEXTS[state].replace('--backup ID', `--backup=${backupId}`)}`;
+    const text = ENROLMENT_TEXTS[state === 'needs-owner' && !isRenewal ? 'unfinished' : state];
+    return `${label} (${backupId}): ${cause}${text.replace('--backup ID', `--backup=${backupId}`)}`;
   });

@@ -98,6 +98,8 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   VERSIONS_TOO_MANY: 'Try again in 7 days. The current version is unchanged.',
   QUOTA_EXCEEDED:
     'Ask your guardians to raise your allowance, or to erase what you have deleted or replaced: wardkeep erase. An invite with a larger quota also raises it: wardkeep join INVITE.',
+  COPIES_NEEDED:
+    'Ask your guardians to set up their copies. Then repeat wardkeep enrol, or finish this attempt: wardkeep enrol --resume',
   NOT_ERASABLE: 'Only what you have deleted or replaced can be erased. To see what guardians keep: wardkeep check-up',
   OWN_KEYS_OUTDATED:
     'Restore a share file of the current epoch. If there is none, wardkeep guardian status shows how to replace this node.',
