@@ -9,6 +9,8 @@ const MAIDEN = { surname: 'Lind', givenNames: 'Anna', dateOfBirth: '1944-08-12' 
 const FILES = {
   maiden: MAIDEN,
   married: { ...MAIDEN, surname: 'Eriksson' },
+  misspelt: { ...MAIDEN, surname: 'Lnid' },
+  misdated: { ...MAIDEN, dateOfBirth: '1944-12-08' },
   lars: { surname: 'Eriksson', givenNames: 'Lars', dateOfBirth: '1946-02-03' },
   memorable: 'the boat we called Margit',
 };
@@ -19,6 +21,12 @@ let federation: RunningFederation;
 const file = (name: string): string => federation.world.path('family', name);
 const state = (name: string): string[] => ['--state', file(name)];
 const dir = (index: number): string[] => ['--dir', federation.at(index).folder];
+
+function enrolAs(name: string): string[] {
+  writeFileSync(file('secret'), `kept as ${name}`);
+  const secret = ['--secret-file', file('secret'), '--memorable-file', file('memorable')];
+  return ['enrol', '--identity-file', file(name), ...secret, ...state('phone')];
+}
 
 async function open(device: string, name: string, ...more: string[]): Promise<string> {
   const who = ['--identity-file', file(name), ...more, ...state(device)];
@@ -44,13 +52,23 @@ beforeAll(async () => {
   mkdirSync(federation.world.path('family'));
   for (const [name, content] of Object.entries(FILES)) writeFileSync(file(name), JSON.stringify(content));
   await mustSucceed('join', federation.plainInvite(), ...state('phone'));
-  for (const name of ['maiden', 'married']) {
-    writeFileSync(file('secret'), `kept as ${name}`);
-    const secret = ['--secret-file', file('secret'), '--memorable-file', file('memorable')];
-    await mustSucceed('enrol', '--identity-file', file(name), ...secret, ...state('phone'));
-  }
+  await mustSucceed(...enrolAs('maiden'));
+  await mustSucceed(...enrolAs('married'), '--accept-loss');
 });
 afterAll(() => federation?.close());
+
+it.each(['misspelt', 'misdated'])(
+  'saves no further backup under a %s name, and keeps names out of a log',
+  async (name) => {
+    const refused = await wardkeepText(enrolAs(name));
+    expect(refused).toMatchObject({
+      code: 1,
+      stderr: expect.stringMatching(/One claim will not find both[^]*nothing was changed/),
+    });
+    expect(refused.stderr).not.toMatch(/Lind|Eriksson/i);
+    expect((await mustSucceed('check-up', ...state('phone'))).backups).toHaveLength(2);
+  },
+);
 
 describe('when an owner has a backup under each of her names', () => {
   it('tells guardians and the heir of a name that the votes omit, and searches it once it is confirmed', async () => {

@@ -42,6 +42,7 @@ import {
   withBeneficiaries,
   withUntestedPhrase,
 } from './leave-to.js';
+import { confirmSimilarName } from './misspelt-name.js';
 import { showNameChanges } from './name.command.js';
 import { resolvePolicy } from './policy-conversion.js';
 import { POLICY_HELP } from './policy-file.js';
@@ -74,12 +75,20 @@ export function addEnrolCommands(program: Command, session: Session): void {
     usage: 'enrol',
     summary: 'back up secrets with the federation that you joined, for yourself or your heirs',
     help: `${IDENTITY_HELP}\n${POLICY_HELP}\n${RESUME_HELP}`,
-    options: { ...STATE_OPTION, ...BACKUP_OPTIONS, ...FINISHING_OPTIONS, ...NEW_KEY_OPTION, ...RESUME_OPTION },
+    options: {
+      ...STATE_OPTION,
+      ...BACKUP_OPTIONS,
+      ...FINISHING_OPTIONS,
+      ...NEW_KEY_OPTION,
+      '--accept-loss': "go ahead without asking, even if the name or date of birth differs from an earlier backup's",
+      ...RESUME_OPTION,
+    },
     schema: z.strictObject({
       state: stateField,
       ...backupFields,
       ...finishingFields,
       newKey: z.boolean().default(false),
+      acceptLoss: acceptLossField,
     }),
     async run(call) {
       const { withoutSpare, backup } = readFinishing(call.options);
@@ -90,6 +99,7 @@ export function addEnrolCommands(program: Command, session: Session): void {
       const input = await readBackup(call.options, filesOf(call.options), call.terminal);
       try {
         return await withDevice(call, call.options.state, async (context) => {
+          await confirmSimilarName(context, input.identity, call.options.acceptLoss, call.terminal);
           const given = await requestOf(context, input, null);
           const request = {
             ...given,

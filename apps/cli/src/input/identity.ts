@@ -19,7 +19,7 @@ The date is in the Western (Gregorian) calendar. If the day or month is unknown,
 Include every name. Case, accents, titles and the order of names do not matter. You can copy either the printed names
 or the machine-readable line; one field may hold that whole line, including <<.
 For a Cyrillic name you can add "cyrillicLanguage": one of ${CYRILLIC_LANGUAGES.join(', ')}.
-The command prints the normalized name, in both forms if states spell it in two ways. Compare it with the passport.`;
+On a terminal, the command prints the normalized name, in both forms if states spell it in two ways. Compare it with the passport.`;
 
 const identityFile = z.strictObject({
   surname: z.string(),

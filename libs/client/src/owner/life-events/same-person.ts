@@ -30,6 +30,23 @@ export function isSamePerson(a: Name, b: Name, now: number): boolean {
 export const mayBeSamePerson = (a: IdentityInput, b: IdentityInput, now: number): boolean =>
   isSamePerson({ ...a, surname: b.surname }, b, now) || mayShareMeeting(a, b, now);
 
+/**
+ * The name of an earlier item that a new item's probably misspells: either the name or the date of birth is the same, but not
+ * both. A spouse who shares the device differs in both.
+ */
+export function findMisspeltName(
+  items: readonly ItemNames[],
+  typed: IdentityInput,
+  now: number,
+): IdentityInput | undefined {
+  const known = items.flatMap(({ identity, newIdentity }) => [newIdentity, identity].flatMap((name) => name ?? []));
+  if (known.some((name) => isSamePerson(name, typed, now))) return undefined;
+  return known.map(identityInputOf).find((name) => {
+    const withTypedDate = { ...name, dateOfBirth: typed.dateOfBirth };
+    return isSamePerson(withTypedDate, name, now) || isSamePerson(withTypedDate, typed, now);
+  });
+}
+
 /** Whether two items belong to one person, even halfway through a change of name. */
 export const haveSameOwner = (a: ItemNames, b: ItemNames, now: number): boolean =>
   [a.identity, a.newIdentity].some(
