@@ -4,7 +4,8 @@ import { attend, correctReports, overrideForHeirs, overrideHisKeys } from './gua
 import type { History } from './history.js';
 import { Violation } from './judge.js';
 import { PERMISSION_DAYS } from './permissions.js';
-import { type Claim, dueOf, HER_NAMES, peopleOf, type Person } from './world.js';
+import type { Report } from './truth.js';
+import { type Claim, DAY, dueOf, HER_NAMES, peopleOf, type Person } from './world.js';
 
 /** A day more than the delay of a new heir, the heirs' doubled wait, and their override's delay. */
 const DAYS = { loosening: 31, wait: 61, override: 91 };
@@ -109,7 +110,9 @@ async function heirsInherit(history: History, isSettled: boolean): Promise<void>
   await judge.requireKept();
   const bequests = truth.herItems.flatMap((item) => dueOf(truth.lastChoice(item)).map((heir) => ({ item, heir })));
   const dateOf = (key: string): number => {
-    const reports = truth.reportsUnder().filter((each) => each.key === key && each.claim.diedAt === undefined);
+    // An earlier case of her heirs can have a date from the day of her death, before its hour.
+    const isAdoptable = ({ claim, since }: Report) => claim.diedAt === undefined || since > truth.diedAt! - DAY / 2;
+    const reports = truth.reportsUnder().filter((each) => each.key === key && isAdoptable(each));
     return Math.min(truth.diedAt!, ...reports.map(({ since }) => since));
   };
   const overrideAll = async (claim: Claim): Promise<void> => {

@@ -30,6 +30,7 @@ const STORIES = [
   'he steals her phone; he deletes her will; he deletes her wallet; 130 days pass; Hugo dies, and his heirs report the phone that they shared; she reports; her laptop enrols a seed',
   'she deletes her will; she deletes her wallet; she has guardians erase what she closed; he steals her phone; he names himself in her old will; Hugo dies, and his heirs report the phone that they shared; she reports; her laptop enrols a seed',
   'he steals her phone; he names himself; 35 days pass; she recovers; she names Cara; 35 days pass',
+  'he steals her phone; Ben reports her dead and her phone stolen; he names himself in her old will; she dies; Cara claims; Cara has the key overridden as early as possible',
   'he steals her phone; he names himself; 35 days pass; she recovers; she reports; she dies; he steals her phone; he replaces her wallet and keeps Cara',
 ];
 
