@@ -92,9 +92,12 @@ export async function takeOver(
   const taken = backups.filter(({ backupId }) => released.some((each) => each.backupId === backupId));
   if (new Set(taken.map(({ ownerKey }) => ownerKey)).size !== 1)
     life.fail('defaults', `${claim.name} installed several keys`);
-  const { chosen = item.policies.at(-1)! } = item;
+  const { chosen: answer } = item;
+  const chosen = answer ?? item.policies.at(-1)!;
   delete item.chosen;
   if (ownership.rotation === undefined) return;
+  // Her answer is a policy of its own, which replaces the opened version's last one.
+  if (answer !== undefined) item.policies.push({ ...answer, ...actOf(item) });
   const policy = await readSignedPolicy(life, item);
   checkKeptConditions(life, item, policy, chosen);
   addVersion(life, item, { ...version, policy }, ownership.rotation);
