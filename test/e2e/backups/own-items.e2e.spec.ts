@@ -240,18 +240,16 @@ describe('the guardians’ list', () => {
     }
   });
 
-  it('needs t nodes that know the question, and otherwise only warns', async () => {
+  it('needs t nodes that list her names, and otherwise only warns', async () => {
     const { laptop, seed, will } = await newOwner();
-    // Nodes reject a member that they do not know.
-    const older: Fault = (request, next) =>
-      next(
-        'withNames' in (request.body as object)
-          ? { ...request, body: { ...(request.body as object), unknown: true } }
-          : request,
+    const withoutNames = (index: number) =>
+      signedBy(
+        index,
+        lie(checkUpAt(index), (body: Answer) => ({ ...body, names: [] })),
       );
-    const mixed = faulty(laptop, await signedBy(1, older));
+    const mixed = faulty(laptop, await withoutNames(1));
     expect(await listedOn(mixed)).toEqual({ [seed]: 'held', [will]: 'offered' });
-    expect(await removeRolf(faulty(mixed, await signedBy(2, older)), seed)).toMatchObject({
+    expect(await removeRolf(faulty(mixed, await withoutNames(2)), seed)).toMatchObject({
       changed: [{ backupId: seed }],
       missed: [{ backupId: will, status: 'unconfirmed' }],
     });
