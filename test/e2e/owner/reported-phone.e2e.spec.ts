@@ -193,16 +193,18 @@ it('lets her recover, and later change her name again, although her date is befo
   const since = phone.clock.now();
   await time.pass(DAY);
   await client.commitRenewal(phone, { ...request, backupId, identity: present });
-  let claim!: TestClaim;
+  const claims: TestClaim[] = [];
   for (const identity of [former, present]) {
-    claim = await claimAs(federation, identity, { device: await time.device(), approvedBy: [1, 2] });
+    const claim = await claimAs(federation, identity, { device: await time.device(), approvedBy: [1, 2] });
+    claims.push(claim);
     await untilApproved(federation, claim, [1, 2, 3], 2);
     const body = { backupId, identity, method: 'in-person', documents: ['passport'], since };
     for (const index of [1, 2]) await federation.at(index).post(`/admin/v1/cases/${claim.claimId}/override`, body);
   }
   await untilReplicated(federation);
   await time.pass(8 * DAY);
-  const { device } = claim;
+  const { device } = claims[1]!;
+  await client.confirmOwnClaim(device, claims[0]!.claimId);
 
   const input = { memorable, isOwnVersion: true, afterwards: 'install' } as const;
   const { ownership } = await client.recover(device, input);
