@@ -180,7 +180,7 @@ function defineTests(release: Release): void {
     expect(readSecrets(secrets)).toEqual(inheritance.secrets);
   });
 
-  it('keeps the deleted backup beyond the date of erasure that its release stored', async () => {
+  it('keeps the deleted backup beyond the date of erasure that its release stored, until guardians sign', async () => {
     await cryptoReady();
     // The test can open only the database of the guardian who has a key file.
     const status = async () =>
@@ -194,5 +194,12 @@ function defineTests(release: Release): void {
     await restartOn(121);
     await expectDeletionDate();
     expect(await status()).toBe('committed');
+
+    const { backupId, identity } = deletion;
+    const [{ closedBy }] = (await frozen.at(1).get(`/admin/v1/erasures?backupId=${backupId}`)).items;
+    for (const index of running)
+      await frozen.at(index).post('/admin/v1/erasures', { backupId, closedBy: closedBy.id, identities: [identity] });
+    await restartOn(122);
+    await waitFor('the erasure', async () => (await status()) === 'deleted');
   });
 }
