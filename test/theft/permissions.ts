@@ -20,8 +20,9 @@ function listObstacles(truth: Truth, claim: Claim, version: Version): Obstacle[]
     .filter((act) => act.version !== undefined)
     .filter(({ key }, at) => openedAt < 0 || at > 0 || key !== truth.originOf(claim.id));
   const conditions = claim.diedAt === undefined ? [] : acts.filter(({ heir }) => heir !== undefined);
-  // What her device has only signed again stands or falls with the original.
-  const named = conditions.filter((act, at) => act.isUnasked !== true || act.heir !== conditions[at - 1]?.heir);
+  // What her device, or its thief, has only signed again stands or falls with the original.
+  const isHerAnswer = ({ by, isUnasked }: Act): boolean => by === 'Ada' && isUnasked !== true;
+  const named = conditions.filter((act, at) => isHerAnswer(act) || act.heir !== conditions[at - 1]?.heir);
   const described = (what: string, all: readonly Omit<Obstacle, 'what'>[]): Obstacle[] =>
     all.map(({ key, at }) => ({ what, key, at }));
   return [

@@ -32,6 +32,7 @@ const STORIES = [
   'he steals her phone; he names himself; 35 days pass; she recovers; she names Cara; 35 days pass',
   'he steals her phone; Ben reports her dead and her phone stolen; he names himself in her old will; she dies; Cara claims; Cara has the key overridden as early as possible',
   'he steals her phone; he names himself; 35 days pass; she recovers; she reports; she dies; he steals her phone; he replaces her wallet and keeps Cara',
+  'he steals her phone; he names himself; 35 days pass; she recovers; she reports; he steals her phone; he replaces her wallet',
 ];
 
 it.each(STORIES)('keeps the six properties when %s', (events) => {
