@@ -60,9 +60,7 @@ export function keyFactsOf(
   );
   const signatures = counted.map((each) => ({
     guardian: each.guardian,
-    since: isDatedSignature(each)
-      ? signedDate(each, claim.revocations, membership)
-      : (each.statement.body.since ?? null),
+    since: isDatedSignature(each) ? signedDate(each, claim, membership) : (each.statement.body.since ?? null),
     isOldRule: !isDatedSignature(each),
   }));
   const revocations = claim.revocations

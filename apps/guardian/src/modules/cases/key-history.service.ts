@@ -113,7 +113,7 @@ export class KeyHistoryService {
       signed
         .filter(isDatedSignature)
         .filter((each) => each.backupId === backupId && each.ownerKey === by)
-        .some((each) => notBefore > (signedDate(each, facts.revocations, membership) ?? Infinity));
+        .some((each) => notBefore > (signedDate(each, facts, membership) ?? Infinity));
     const policies = [...records.values()].flatMap((record) => {
       // A copy falls with its original, so it must not hide whom the date brings back.
       const copies = copiesOf(record);

@@ -57,8 +57,8 @@ describe('a corrected date of death', () => {
     Object.assign(claim.votes[0]!.vote.statement.body.death!, { date: '1940-03-05' });
     return claim.match(guardians, undefined, 'cara').warn();
   }
-  function correct(claim: Claim, date = dateOf(79), guardian = 1): Claim {
-    const replaces = claim.votes.findLast(({ vote }) => vote.guardian === 1)!.vote.statement.id;
+  function correct(claim: Claim, date = dateOf(79), guardian = 1, replaced = 1): Claim {
+    const replaces = claim.votes.findLast(({ vote }) => vote.guardian === replaced)!.vote.statement.id;
     const body = { issuedAt: claim.story.now, replaces, death: { check: 'register', date } };
     const { vote } = claim.votes[guardian - 1]!;
     const statement: Unsigned = { id: `vote ${claim.votes.length}`, by: vote.by, body };
@@ -97,5 +97,51 @@ describe('a corrected date of death', () => {
     expect(correct(mistyped(divorced()), dateOf(79), 2).outlook().a1).toBe(UNNAMED);
     const claim = changedAfter(48, both).claim('inheritance').approve().match(undefined, undefined, 'thief').warn();
     expect(correct(correct(correct(claim))).outlook().a1).toBe(UNNAMED);
+  });
+
+  describe('under an override', () => {
+    const END_OF_DAY = Date.parse(dateOf(79)) + 36 * HOUR;
+    /** Guardians give day 5, which is before she replaced Ben, and override her key for him on day 80. */
+    function overridden(since = day(5)): Claim {
+      const story = divorced();
+      story.diedAt = day(5);
+      story.now = day(80);
+      return heir(story, 'ben').override('phone', since);
+    }
+    function correctedBy(claim: Claim, guardians: number[], date = dateOf(79)): Claim {
+      claim.story.wait(1);
+      for (const guardian of guardians) correct(claim, date, guardian, guardian);
+      return claim;
+    }
+    const standing = ({ story }: Claim) =>
+      story.item('a').overrides.flatMap(({ since, endedAt }) => (endedAt === null ? since : []));
+
+    it('moves the override past her life, so that the heir whom she replaced gets nothing', () => {
+      const claim = correctedBy(overridden(), [1, 2, 3]);
+      expect(standing(claim)).toEqual([END_OF_DAY]);
+      claim.story.wait(91).diedAt = day(79);
+      expect([claim.outlook().a1, heir(claim.story, 'cara').outlook().a1]).toEqual([UNNAMED, 202]);
+    });
+
+    it('needs q approvers for that, one of whom may have had the right day all along', () => {
+      const claim = correctedBy(overridden(), [1, 2, 2]);
+      expect(standing(claim)).toEqual([day(5)]);
+      claim.story.diedAt = day(79);
+      expect(standing(claim.approve([4]).settle())).toEqual([END_OF_DAY]);
+    });
+
+    it('leaves a date that rests on her own report, whenever it was signed', () => {
+      expect(standing(correctedBy(overridden(day(2)), [1, 2, 3]))).toEqual([day(2)]);
+      const claim = correctedBy(overridden(), [1, 2, 3]);
+      claim.story.wait(1);
+      expect(standing(claim.override('phone', day(6)))).toEqual([END_OF_DAY, day(6)]);
+    });
+
+    it('brings no earlier date back, and holds no retracted day against a new signature', () => {
+      const claim = correctedBy(correctedBy(overridden(), [1, 2, 3]), [1, 2, 3], dateOf(40));
+      expect(standing(claim)).toEqual([END_OF_DAY]);
+      claim.story.wait(1);
+      expect(standing(claim.override('phone', day(40)))).toEqual([END_OF_DAY, day(40)]);
+    });
   });
 });

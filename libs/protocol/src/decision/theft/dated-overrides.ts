@@ -59,17 +59,20 @@ export function datedOverridesOf(claim: OverridingClaim, membership: Membership)
 /** The date is the q-th earliest of one config, so that q guardians doubt every act after it (promises 1 and 7). */
 function periodsOf(signatures: readonly DatedSignature[], claim: OverridingClaim, membership: Membership): Period[] {
   const cancellations = cancellationsOf(claim, membership);
-  const times = new Set([...signatures, ...claim.revocations, ...cancellations].map(({ knownAt }) => knownAt));
+  const deaths = claim.votes.filter(({ vote }) => vote.statement.body.death !== undefined);
+  const events = [...signatures, ...claim.revocations, ...cancellations, ...deaths];
+  const times = new Set(events.map(({ knownAt }) => knownAt));
   let remaining = signatures;
   let periods: Period[] = [];
   for (const time of [...times].sort((a, b) => a - b)) {
     const isStanding = periods.some(({ endedAt }) => endedAt === null);
     const due = isStanding ? [] : cancellations.filter(({ knownAt }) => knownAt <= time);
     remaining = remaining.filter((each) => !due.some(({ cancels }) => cancels(each)));
-    const revocations = claim.revocations.filter(({ knownAt }) => knownAt <= time);
+    const isKnown = ({ knownAt }: { readonly knownAt: number }): boolean => knownAt <= time;
+    const known = { revocations: claim.revocations.filter(isKnown), votes: deaths.filter(isKnown) };
     const opinions = remaining
-      .filter(({ knownAt }) => knownAt <= time)
-      .map((each) => ({ by: each.by, since: signedDate(each, revocations, membership) }));
+      .filter(isKnown)
+      .map((each) => ({ by: each.by, since: signedDate(each, known, membership) }));
     periods = withDate(periods, earliest(...quorumDates(opinions, 'earliest', membership)), time);
   }
   return periods;

@@ -1,7 +1,11 @@
-/** Guardians' signatures of overrides, and what revocations leave of them. Times are milliseconds since 1970. */
+/** Guardians' signatures of overrides, and what revocations and corrections leave of them. Times are milliseconds since 1970. */
 import type { GuardianStatement } from '../../membership/guardian-statement.js';
 import type { Membership, SignedBy } from '../../membership/membership.js';
-import { compareTimes } from '../../times.js';
+import { compareTimes, latest } from '../../times.js';
+import { DAY_ENDS_AFTER_MS } from '../heirs/meetings.js';
+import { correctionsOf } from '../votes/corrections.js';
+import type { KnownVote } from '../votes/vote.js';
+import { EARLIEST_ZONE_MS } from './override-date.js';
 import type { KnownOverride } from './override-quorum.js';
 
 /** One guardian's `dated-override`, and when this node received it. */
@@ -71,14 +75,40 @@ function movesOf(signature: OverrideSignature, revocations: readonly KnownRevoca
 
 export const isRevoked = (...args: Parameters<typeof movesOf>): boolean => movesOf(...args).includes(null);
 
-/** The date that a signature counts for; null once it is revoked. Fewer than q cannot move it later (promise 1). */
+/**
+ * The latest day of death that q approvers have given since a signature, or gave at its time. Null unless the signature rests on
+ * its guardian's day of death: an earlier date rests on the owner's report, and moves only with that.
+ */
+function findCertifiedDay(signature: DatedSignature, votes: readonly KnownVote[], membership: Membership) {
+  const { since, issuedAt } = signature.statement.body;
+  const given = votes.flatMap(({ vote }) => {
+    if (vote.decision !== 'approve' || vote.statement.body.death === undefined) return [];
+    const chain = correctionsOf(vote, [{ votes }]).map((each) => each.vote.statement.body);
+    const standing = chain.findLastIndex((body) => body.issuedAt <= issuedAt);
+    return chain.slice(Math.max(standing, 0)).flatMap(({ death }, at) => {
+      const isPremise = vote.guardian === signature.guardian && standing >= 0 && at === 0;
+      return death === undefined ? [] : { by: vote.by, since: Date.parse(death.date), isPremise };
+    });
+  });
+  const restsOnDeath = given.some((day) => day.isPremise && since >= day.since - EARLIEST_ZONE_MS);
+  return restsOnDeath ? latest(...quorumDates(given, 'latest', membership)) : null;
+}
+
+/**
+ * The date that a signature counts for; null once it is revoked. Fewer than q cannot move it later (promise 1).
+ *
+ * Ada replaces Ben with Cara on 26 May, and dies on 15 July. Guardians mistype 24 May, take her change for a thief's, and override
+ * her key for Ben. When they correct the day, the override moves to its end, or Ben would still inherit.
+ */
 export function signedDate(
   signature: DatedSignature,
-  revocations: readonly KnownRevocation[],
+  { revocations, votes }: Pick<OverrideStatements, 'revocations'> & { readonly votes: readonly KnownVote[] },
   membership: Membership,
 ): number | null {
   const dates = [signature.statement.body.since, ...movesOf(signature, revocations, membership)];
-  return dates.sort(compareTimes).at(-1) ?? null;
+  const date = dates.sort(compareTimes).at(-1) ?? null;
+  const diedOn = findCertifiedDay(signature, votes, membership);
+  return date !== null && diedOn !== null && date < diedOn - EARLIEST_ZONE_MS ? diedOn + DAY_ENDS_AFTER_MS : date;
 }
 
 /**

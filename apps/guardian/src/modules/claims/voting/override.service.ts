@@ -84,7 +84,7 @@ export class OverrideService {
         death: correctedApproval(approval, snapshot.ballots).body.death,
       };
       const { since } = requireAllowed(overrideDate(asked.since, dating, this.clock.now()), claimProblem);
-      const dateOf = (each: DatedSignature) => signedDate(each, facts.revocations, membership);
+      const dateOf = (each: DatedSignature) => signedDate(each, facts, membership);
       const earlier = signed.filter(isDatedSignature).filter((each) => isReached(dateOf(each), since));
       const unsigned = scope.backupIds.filter((id) => earlier.every(({ backupId }) => backupId !== id));
       const missing = withinReach(snapshot, unsigned, chosen.backupId, since);
