@@ -73,10 +73,10 @@ it('lets operators override a deletion and match an only will on the command lin
   const { backupId } = await client.enrol(phone, willOf({ identity }));
   const { device, claimId } = await approvedClaim({ identity });
   const met = ['--identity-file', '-', '--method', 'in-person', '--document', 'passport'];
-  const run = async (command: string, index: number) =>
+  const run = async (command: string, index: number, ...more: string[]) =>
     (
       await wardkeepText(
-        ['case', command, claimId, ...met, '--dir', federation.at(index).folder],
+        ['case', command, claimId, ...met, ...more, '--dir', federation.at(index).folder],
         JSON.stringify(identity),
       )
     ).stdout;
@@ -85,9 +85,10 @@ it('lets operators override a deletion and match an only will on the command lin
   await untilWillIs(claimId, 'waiting');
   const [will] = await client.takeOverWills(device);
   expect((will!.readyAt! - Date.now()) / 86_400_000).toBeCloseTo(90, 1);
+  const since = new Date().toISOString();
   await client.deleteBackup(phone, backupId);
   await untilWillIs(claimId, 'deleted');
-  expect(await run('override', 1)).toMatch(/the owner key is compromised.*DELETED/s);
+  expect(await run('override', 1, '--since', since)).toMatch(/the owner key is compromised.*DELETED/s);
 });
 
 it('keeps the claim while a backup that the lost device renewed needs a second, which counts the moved will', async () => {
