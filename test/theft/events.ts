@@ -245,6 +245,16 @@ const HEIRS: Record<string, Event> = {
       await history.override(claim, 'phone', beforeDivorce);
       await history.world.match(claim, []);
     }),
+  'guardians override her key for Ben from a mistyped day of death, and correct that day': (history) =>
+    when(
+      !history.isAlive && history.claims.every(({ claimant }) => claimant !== 'Ada' && claimant !== 'Ben'),
+      async () => {
+        const claim = await history.open('Ben', HER_NAMES, { diedAt: history.beforeDivorce });
+        await history.override(claim, 'phone', history.beforeDivorce);
+        await history.correctDeath(claim);
+        await history.world.match(claim, []);
+      },
+    ),
 };
 
 const OTHER_NAMES: Record<string, Event> = {

@@ -53,7 +53,14 @@ export const STATEMENTS: Record<string, Readonly<Record<string, Coverage>>> = {
   ...alike(['death-notice'], 'guardians', 'It only informs people, and opens nothing.'),
   ...alike(['unlock'], 'guardians', 'Nobody guesses here: a claimant knows the words or does not.'),
   ...alike(['override'], 'guardians', 'An undated override keeps its former meaning, which the short histories check.'),
-  vote: { guardians: ['the claim is rejected', 'the claim is given up', 'Ben poses as her and reports'] },
+  vote: {
+    guardians: [
+      'the claim is rejected',
+      'the claim is given up',
+      'Ben poses as her and reports',
+      'guardians override her key for Ben from a mistyped day of death, and correct that day',
+    ],
+  },
   'dated-override': {
     guardians: [
       ...['she reports', 'she reports too early a date', 'she reports too late a date', 'she reports a mislaid phone'],

@@ -10,9 +10,9 @@ async function listSpoiledBy(history: History, claim: Claim, key: string, since:
     const { removed = [], restored = [], undoesDeletion = false } = effects.get(item) ?? {};
     const isUndeleted = undoesDeletion && !truth.herItems.includes(item);
     const people = peopleOf(truth.lastChoice(item));
-    return (
-      isUndeleted || removed.some((each) => people.includes(each)) || restored.some((each) => !people.includes(each))
-    );
+    // A permission serves only its own claim, so whoever else it brings back gains nothing.
+    const isBroughtBack = restored.includes(claim.claimant) && !people.includes(claim.claimant);
+    return isUndeleted || isBroughtBack || removed.some((each) => people.includes(each));
   });
 }
 

@@ -164,6 +164,15 @@ export class History {
     }
   }
 
+  /** Guardians give a claim the true day of death. They have then doubted nothing that she can have done on or before it. */
+  async correctDeath(claim: Claim): Promise<void> {
+    const diedAt = this.truth.diedAt!;
+    await this.world.wait(HOUR);
+    await this.world.correctDeath(Object.assign(claim, { diedAt }));
+    const endOfDay = diedAt - (diedAt % DAY) + 36 * HOUR;
+    for (const report of this.truth.reports.filter((each) => each.claim === claim)) report.since = endOfDay;
+  }
+
   /** She recovers her last version of a backup, and picks her last heir if she is asked. */
   async recover(claim: Claim, item: string, isRenewed: boolean): Promise<boolean> {
     const { truth } = this;

@@ -36,8 +36,11 @@ export function excuseRelease(truth: Truth, claim: Claim, item: string): Risk | 
 /** Why her heir may be stopped, although guardians have followed the recipe; null if he must get the item. */
 export function excuseStop(truth: Truth, heir: Person, item: string): Risk | null {
   const namesHim = (act: Act): boolean => dueOf(act.heir ?? null).includes(heir);
-  const isNamedAfter = ({ at }: Act): boolean =>
-    truth.actsOn(item).some((act) => act.by === 'Ada' && act.at > at && namesHim(act));
+  // A will that she has taken over also keeps its former conditions, until she renews it.
+  const replaces = (act: Act, { key }: Act): boolean =>
+    !truth.lastVersion(item).isWill || act.key === key || act.version !== undefined;
+  const isNamedAfter = (theft: Act): boolean =>
+    truth.actsOn(item).some((act) => act.by === 'Ada' && act.at > theft.at && namesHim(act) && replaces(act, theft));
   const shutsHimOut = (act: Act): boolean =>
     act.version !== undefined || act.isDeletion === true || !(namesHim(act) || isNamedAfter(act));
   const names = [truth.lastVersion(item).name];

@@ -8,11 +8,10 @@ export interface Sample {
 
 /** From `--quick`. A new event changes its histories, so copy the counts again then, and whenever one falls. */
 export const QUICK: Sample = {
-  histories: 580,
+  histories: 581,
   risks: {
-    'nobody reported the theft while she lived': 91,
-    'guardians signed too late a date': 13,
-    'guardians signed too early a date in spite of the warning': 1,
+    'nobody reported the theft while she lived': 95,
+    'guardians signed too late a date': 5,
     'her last choice cannot be told from the thief’s': 6,
   },
 };

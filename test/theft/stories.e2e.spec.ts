@@ -33,6 +33,9 @@ const STORIES = [
   'he steals her phone; Ben reports her dead and her phone stolen; he names himself in her old will; she dies; Cara claims; Cara has the key overridden as early as possible',
   'he steals her phone; he names himself; 35 days pass; she recovers; she reports; she dies; he steals her phone; he replaces her wallet and keeps Cara',
   'he steals her phone; he names himself; 35 days pass; she recovers; she reports; he steals her phone; he replaces her wallet',
+  'she dies; guardians override her key for Ben from a mistyped day of death, and correct that day',
+  'he steals her phone; he names himself in her will; she takes over her will; she answers her new phone’s questions',
+  'he steals her phone; he adds himself; she dies; he replaces her wallet and keeps Cara',
 ];
 
 it.each(STORIES)('keeps the six properties when %s', (events) => {

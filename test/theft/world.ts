@@ -144,6 +144,8 @@ export interface World {
   override(claim: Claim, key: string, since: number): Result<boolean>;
   /** Revokes a claim's override, or moves its date later. */
   revoke(claim: Claim, key: string, since?: number): Result;
+  /** The approvers replace the day of death that they gave by the one that the claim has now. */
+  correctDeath(claim: Claim): Result;
 
   /** Guardians meet a person with some names, and sign to erase an item's closed versions. @returns false if nodes refuse */
   erase(item: string, names: readonly Name[]): Result<boolean>;

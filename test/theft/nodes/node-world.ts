@@ -85,6 +85,7 @@ export class NodeWorld implements World {
     if (diedAt === undefined) this.#expiries.clear();
   }
 
+  correctDeath: World['correctDeath'] = (claim) => this.#operators.correctDeath(claim);
   match: World['match'] = (...args) => this.#operators.match(...args);
 
   async end(claim: Claim, how: Ending): Promise<void> {

@@ -21,6 +21,8 @@ const papersOf = ({ diedAt, claimant, names }: Claim) => ({
   documents: ['passport'],
 });
 
+const dayOfDeath = ({ diedAt = 0 }: Claim): string => new Date(diedAt).toISOString().slice(0, 10);
+
 export class Operators {
   readonly claimIds = new Map<Claim, StatementId>();
 
@@ -54,14 +56,17 @@ export class Operators {
 
   async approve(claim: Claim): Promise<void> {
     const { diedAt, names } = claim;
-    const date = new Date(diedAt ?? 0).toISOString().slice(0, 10);
-    const death = { names: names.map(identityOf), date, check: 'register', independent: true };
+    const death = { names: names.map(identityOf), date: dayOfDeath(claim), check: 'register', independent: true };
     if (diedAt !== undefined) await this.#postAll(claim, 'admission');
     await this.#postAll(claim, 'vote', {
       decision: 'approve',
       ...papersOf(claim),
       ...(diedAt !== undefined && { death }),
     });
+  }
+
+  async correctDeath(claim: Claim): Promise<void> {
+    await this.#postAll(claim, 'date-of-death', { date: dayOfDeath(claim) });
   }
 
   /** Newcomers approve a claim that the former guardians approved, before they sign anything else in it. */

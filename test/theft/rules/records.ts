@@ -132,8 +132,10 @@ export class StoredClaim {
   }
 
   vote(decision: 'approve' | 'reject', now: number, reason?: object): void {
-    const body = { issuedAt: now, death: this.death, reason };
     for (const guardian of QUORUM) {
+      const earlier = this.votes.findLast(({ vote }) => vote.guardian === guardian);
+      const replaces = decision === 'approve' ? earlier?.vote.statement.id : undefined;
+      const body = { issuedAt: now, death: this.death, reason, replaces };
       const statement = { id: `vote ${this.votes.length}`, by: signedBy(guardian), body };
       const vote = { decision, guardian, claimId: this.claim.id, by: signedBy(guardian), statement };
       this.votes.push({ vote, knownAt: now });

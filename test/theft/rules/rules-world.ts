@@ -169,6 +169,11 @@ class RulesWorld implements World {
     this.#node.deriveOverrides();
   }
 
+  correctDeath(claim: Claim): void {
+    this.#stored(claim).vote('approve', this.#step());
+    this.#node.deriveOverrides();
+  }
+
   erase(id: string, names: readonly Name[]): boolean {
     const item = this.#node.findItem(id);
     return item !== undefined && this.#node.erase(item, names);
