@@ -1,13 +1,19 @@
 import { describe, expect, it } from '@jest/globals';
 import { chooseClaim, vetoEach, vetoLines } from './veto-claim.js';
 
-const THIEF = { claimId: 'FSfY_LBpZ', words: ['one', 'two', 'three', 'four', 'five', 'six'] };
+const THIEF = { claimId: 'FSfY_LBpZ', status: 'waiting', words: ['one', 'two', 'three', 'four', 'five', 'six'] };
 const ON_BOTH = ['seed', 'will'].map((backupId) => ({ ...THIEF, backupId }));
-const OTHER = { claimId: 'AAAAAAAAA', words: THIEF.words.toReversed(), backupId: 'seed' };
+const OTHER = { ...THIEF, claimId: 'AAAAAAAAA', words: THIEF.words.toReversed(), backupId: 'seed' };
 
 describe('the claim that a veto stops', () => {
   it.each([undefined, 'FSfY_L', THIEF.words.join(' ')])('has all its backups when it is named by %s', (named) => {
     expect(chooseClaim(ON_BOTH, named, undefined)).toEqual({ claimId: THIEF.claimId, backupIds: ['seed', 'will'] });
+  });
+
+  it('is the running one beside one that has ended, which can still be named', () => {
+    const claims = [{ ...OTHER, status: 'expired' }, ...ON_BOTH];
+    expect(chooseClaim(claims, undefined, undefined).claimId).toBe(THIEF.claimId);
+    expect(chooseClaim(claims, 'AAAAAA', undefined).claimId).toBe(OTHER.claimId);
   });
 
   it('has only the backup that --backup names', () => {

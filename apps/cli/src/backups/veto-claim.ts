@@ -1,4 +1,5 @@
 import type { VetoOutcome } from '@wardkeep/client/internal';
+import { isClosedStatus } from '@wardkeep/protocol/internal';
 import { CliError } from '../command/cli-error.js';
 import { matchesWords } from '../terminal/confirm.js';
 import { joinLines } from '../terminal/safe-terminal.js';
@@ -9,23 +10,27 @@ import { OVERRIDE_ADVICE } from './overridden.view.js';
 export const MIN_ID_PREFIX = 6;
 
 /**
- * Selects the named claim, or the only one, with every backup that it is on.
+ * Selects the named claim, or the only one that has not ended, with every backup that it is on.
  *
  * @param claims - One entry for each claim and backup.
  * @throws CliError USAGE, AMBIGUOUS
  */
 export function chooseClaim(
-  claims: readonly Pick<OwnerClaimView, 'claimId' | 'backupId' | 'words'>[],
+  claims: readonly Pick<OwnerClaimView, 'claimId' | 'backupId' | 'words' | 'status'>[],
   named: string | undefined,
   backup: string | undefined,
 ): { readonly claimId: string; readonly backupIds: readonly [string, ...string[]] } {
   if (named !== undefined && named.length < MIN_ID_PREFIX)
     throw new CliError('USAGE', `a claim id prefix needs at least ${String(MIN_ID_PREFIX)} characters`);
-  const [one, ...others] = claims.filter(
+  const matching = claims.filter(
     (claim) =>
       (backup === undefined || claim.backupId === backup) &&
       (named === undefined || matchesWords(claim.words, named) || claim.claimId.startsWith(named)),
   );
+  const running = matching.filter(({ claimId }) =>
+    matching.some((each) => each.claimId === claimId && !isClosedStatus(each.status)),
+  );
+  const [one, ...others] = running.length > 0 ? running : matching;
   if (one === undefined)
     throw new CliError(
       'USAGE',
