@@ -10,7 +10,7 @@ import {
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { dropRenewals, fire, noteLosses, passMinutes, restoreByDeclaration, restartAllWaits } from './commands/fire.js';
 import * as the from './commands/index.js';
-import { addVersion, draftPolicy } from './commands/owner-key.js';
+import { actOf, addVersion, draftPolicy } from './commands/owner-key.js';
 import type { Life } from './life.js';
 import { identityOf, newestOf } from './people.js';
 import { on, QUORUM, terms } from './script-steps.js';
@@ -37,6 +37,14 @@ export const restoreInTurn = (count: number) => async (life: Life) => {
   await passMinutes(2);
   await noteLosses(life, restored);
 };
+
+/** The first owner opens the app that signed a veto which the fire has forgotten. Her veto is final again (promise 3). */
+export async function checkUpWithVeto(life: Life): Promise<void> {
+  const [owner] = life.owners;
+  await on(owner!.name, the.checkUp)(life);
+  owner!.claims.at(-1)!.vetoes.push(actOf(owner!.items[0]!));
+  await life.settle();
+}
 
 /**
  * The first owner's veto reaches only the first guardians, and burns with them before the others are back. The oracle is not

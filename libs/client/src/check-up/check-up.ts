@@ -39,8 +39,8 @@ import {
 import { findAttendedRestores, deathReports, otherBackupsIn, otherReleasesIn, versionInForce } from './findings.js';
 import { saveExposures } from './exposures.js';
 import { haveOtherKeys } from '../core/other-keys.js';
-import { sendUnconfirmed } from '../core/send-unconfirmed.js';
-import { resendPendingVetoes, storedVetoesOf } from '../owner/veto.js';
+import { repeatForgottenVetoes } from './forgotten-vetoes.js';
+import { resendPendingVetoes } from '../owner/veto.js';
 import { requestHealthOf } from '../owner/health/request.js';
 import type { CheckUpResult, EpochTransition, ReportedClaim } from '../owner/health/result.js';
 import { isSameBackup } from '../owner/enrolment/seal-version.js';
@@ -101,14 +101,7 @@ export async function checkUp(context: ClientContext, federationId?: FederationI
     return federation.config.size.hasClosingRejections(answered);
   });
   const outcomes = perOwnerKey.flatMap((each) => each.outcomes);
-  // Nodes that have forgotten a reshare may have forgotten her vetoes too, and the device cannot ask them.
-  const vetoes = haveOtherKeys(summarizeOutcomes(outcomes)) ? storedVetoesOf(state, known.federationId) : [];
-  if (vetoes.length > 0)
-    await sendUnconfirmed(
-      context,
-      known.federationId,
-      vetoes.map(({ text }) => text),
-    );
+  await repeatForgottenVetoes(context, known.federationId, claims, haveOtherKeys(summarizeOutcomes(outcomes)));
   // If enough guardians responded, a clock complaint from another one is ignored.
   const clockAheadMs =
     firstKey === undefined || isHeard ? null : await findClockSkew(context, firstKey.federation.guardians, outcomes);

@@ -147,16 +147,22 @@ export const pendingVetoesOf = ({ pendingVetoes = [] }: DeviceState): PendingVet
 /** Sends the pending vetoes once more. Those that fail again stay pending, which is how the failure is reported. */
 export async function resendPendingVetoes(context: ClientContext, federationId?: FederationId): Promise<void> {
   const { pendingVetoes = [] } = await readState(context);
+  const vetoes = pendingVetoes.map((text) => parseEnvelopeOf(text, 'veto'));
+  await resendVetoes(
+    context,
+    vetoes.filter(({ body }) => body.federationId === (federationId ?? body.federationId)),
+  );
+}
+
+/** Sends each veto once. The next check-up shows whether its claim still runs. */
+export async function resendVetoes(context: ClientContext, vetoes: readonly ParsedStatement<'veto'>[]): Promise<void> {
   const once = { ...context, patience: { ...context.patience, retries: 0 } };
   await Promise.all(
-    pendingVetoes
-      .map((text) => parseEnvelopeOf(text, 'veto'))
-      .filter(({ body }) => body.federationId === (federationId ?? body.federationId))
-      .map(({ body, text }) =>
-        deliver(once, body.federationId, text).catch((error: unknown) => {
-          if (!(error instanceof ClientError)) throw error;
-        }),
-      ),
+    vetoes.map(({ body, text }) =>
+      deliver(once, body.federationId, text).catch((error: unknown) => {
+        if (!(error instanceof ClientError)) throw error;
+      }),
+    ),
   );
 }
 
