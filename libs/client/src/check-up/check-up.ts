@@ -43,7 +43,7 @@ import { repeatForgottenVetoes } from './forgotten-vetoes.js';
 import { resendPendingVetoes } from '../owner/veto.js';
 import { requestHealthOf } from '../owner/health/request.js';
 import type { CheckUpResult, EpochTransition, ReportedClaim } from '../owner/health/result.js';
-import { isSameBackup } from '../owner/enrolment/seal-version.js';
+import { isSameBackup } from '../owner/same-backup.js';
 import { getOwnerKey } from '../owner/owner-key.js';
 import { changeBackup } from '../owner/owner-statement.js';
 import { mayBeOutranked, reaffirmPolicy } from '../owner/reaffirm-policy.js';

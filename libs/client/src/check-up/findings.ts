@@ -10,7 +10,7 @@ import {
   type BackupId,
 } from '@wardkeep/protocol/internal';
 import { groupByAgreement, type StoredBackup, median, type DeviceState, type Outcome } from '../core/index.js';
-import { isSameBackup } from '../owner/enrolment/seal-version.js';
+import { isSameBackup } from '../owner/same-backup.js';
 import type { AttendedRestores, BackupHealth, DeathReport, TakeOver } from '../owner/health/result.js';
 import { standingOf, type StandingReport } from '../owner/health/standing.js';
 

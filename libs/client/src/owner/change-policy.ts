@@ -26,7 +26,7 @@ import { requireChosen } from './health/open-choice.js';
 import { requireStillOwn } from './health/standing.js';
 import { fetchBackupReport, withNewest } from './enrolment/latest-version.js';
 import { prepareForHeirs } from './enrolment/policy-for-heirs.js';
-import { isSameBackup } from './enrolment/seal-version.js';
+import { isSameBackup } from './same-backup.js';
 import { isSealedFor } from './enrolment/stage-and-commit.js';
 import { highestPolicyNumber, policyNumberOf, stagedAbove } from './enrolment/staged-policies.js';
 import { openOwnBackup } from './owner-statement.js';

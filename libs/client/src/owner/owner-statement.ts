@@ -19,7 +19,7 @@ import {
   type StoredBackup,
 } from '../core/index.js';
 import { submitToQuorum } from '../core/submit.js';
-import { isSameBackup } from './enrolment/seal-version.js';
+import { isSameBackup } from './same-backup.js';
 import { type DeviceOwnerKey, getOwnerKey } from './owner-key.js';
 
 /** A backup that this device owns, with its owner key. */

@@ -4,7 +4,7 @@ import { readState, RefusedError, TooFewGuardiansError, type ClientContext, type
 import { amendPolicy } from './change-policy.js';
 import { isDeletedElsewhere } from './health/standing.js';
 import { fetchBackupReport, hasStagedPolicy, withNewest } from './enrolment/latest-version.js';
-import { isSameBackup } from './enrolment/seal-version.js';
+import { isSameBackup } from './same-backup.js';
 import { highestPolicyNumber, policyNumberOf, stagedPoliciesOf } from './enrolment/staged-policies.js';
 import { openOwnBackup } from './owner-statement.js';
 import { readPlan } from './read-policy.js';

@@ -24,7 +24,7 @@ import { conditionsUnconfirmed } from '../owner/health/open-choice.js';
 import { enrol } from '../owner/enrol.js';
 import { findCommitted } from '../owner/enrolment/find-committed.js';
 import { isKeyReported } from '../owner/enrolment/refused-key.js';
-import { isSameBackup } from '../owner/enrolment/seal-version.js';
+import { isSameBackup } from '../owner/same-backup.js';
 import { discardPending } from '../owner/enrolment/stored-enrolment.js';
 import { isRecent } from '../owner/finish-enrolments.js';
 import { joinAndEnrol } from '../owner/join-and-enrol.js';

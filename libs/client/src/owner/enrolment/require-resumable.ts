@@ -10,7 +10,7 @@ import { requireChosen } from '../health/open-choice.js';
 import { deletedError, isDeletedElsewhere, requireNotTakenOver } from '../health/standing.js';
 import { getOwnerKey } from '../owner-key.js';
 import { fetchBackupReport } from './latest-version.js';
-import { isSameBackup } from './seal-version.js';
+import { isSameBackup } from '../same-backup.js';
 import { failWaiting } from './stage-and-commit.js';
 import { discardPending, saveBackup, stopWaiting } from './stored-enrolment.js';
 

@@ -48,6 +48,7 @@ import { hasName, storedIdentityOf } from '../life-events/stored-identity.js';
 import { findOwnerKey, makeOwnerKey, type DeviceOwnerKey, getOwnerKey } from '../owner-key.js';
 import { buildCheckedSalt } from '../phrase-check.js';
 import { toLabel } from '../secret-label.js';
+import { isSameBackup } from '../same-backup.js';
 import { boundToCommit } from './needs-commit.js';
 import { prepareForHeirs } from './policy-for-heirs.js';
 import { highestPolicyNumber, withStagedPolicies } from './staged-policies.js';
@@ -223,13 +224,6 @@ export async function storeVersion(
     }),
   );
   return entry;
-}
-
-export function isSameBackup(
-  a: Pick<StoredBackup, 'federationId' | 'backupId'>,
-  b: Pick<StoredBackup, 'federationId' | 'backupId'>,
-): boolean {
-  return a.federationId === b.federationId && a.backupId === b.backupId;
 }
 
 /** A backup keeps its owner key, which may be one that a recovery has installed. */

@@ -27,7 +27,7 @@ import {
   type JoinedFederation,
 } from '../../core/index.js';
 import { getOwnerKey } from '../owner-key.js';
-import { isSameBackup } from './seal-version.js';
+import { isSameBackup } from '../same-backup.js';
 import { policyNumberOf, withStagedPolicies, latestPolicyOf } from './staged-policies.js';
 
 /** A reason not to finish a renewal: a later policy has ended it, or it could undo its backup's deletion. */
