@@ -1,6 +1,6 @@
 // The bad outcomes that the trust model makes unavoidable. Each is excused only by the very act that caused it.
 import type { Act, Truth } from './truth.js';
-import { type Claim, dueOf, type Name, type Person } from './world.js';
+import { type Claim, dueOf, peopleOf, type Name, type Person } from './world.js';
 
 export type Risk =
   | 'nobody reported the theft while she lived'
@@ -20,7 +20,13 @@ function riskOfUnknown(truth: Truth, acts: readonly Act[], names?: readonly Name
 /** Why a claim may get an item against her last choice; null if it must not. */
 export function excuseRelease(truth: Truth, claim: Claim, item: string): Risk | null {
   const namesHim = ({ heir = null }: Act): boolean => dueOf(heir).includes(claim.claimant);
-  const unknown = riskOfUnknown(truth, truth.unknownThefts(item).filter(namesHim));
+  // She may have added him to conditions in which the thief had brought the day forward.
+  const isEarly = (act: Act): boolean =>
+    peopleOf(truth.lastChoice(item)).includes(claim.claimant) && dueOf(act.heir ?? null).length > 0;
+  const unknown = riskOfUnknown(
+    truth,
+    truth.unknownThefts(item).filter((act) => namesHim(act) || isEarly(act)),
+  );
   if (unknown !== null) return unknown;
   if (truth.isCarriedAfterLateDate(item) && truth.openThefts(item).some(namesHim))
     return 'guardians signed too late a date';

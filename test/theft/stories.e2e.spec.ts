@@ -36,6 +36,7 @@ const STORIES = [
   'she dies; guardians override her key for Ben from a mistyped day of death, and correct that day',
   'he steals her phone; he names himself in her will; she takes over her will; she answers her new phone’s questions',
   'he steals her phone; he adds himself; she dies; he replaces her wallet and keeps Cara',
+  'she has left her wallet to her relative, but years later; he steals her phone; he names himself; she adds a granddaughter',
 ];
 
 it.each(STORIES)('keeps the six properties when %s', (events) => {
