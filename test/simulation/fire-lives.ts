@@ -21,7 +21,20 @@ import {
 } from './fire-steps.js';
 import { concludeClaims } from './random-life.js';
 import type { Script } from './run-life.js';
-import { addWill, approve, enrol, enrolWill, inherit, on, replace, script, terms, veto, wait } from './script-steps.js';
+import {
+  addWill,
+  approve,
+  enrol,
+  enrolWill,
+  inherit,
+  on,
+  QUORUM,
+  replace,
+  script,
+  terms,
+  veto,
+  wait,
+} from './script-steps.js';
 import { until } from './world/federation.js';
 
 export const FIRE_LIVES: Readonly<Record<string, Script>> = {
@@ -236,7 +249,8 @@ export const FIRE_LIVES: Readonly<Record<string, Script>> = {
     wait(10),
     takeOverWill('now'),
     restartWaits,
-    approve('Ada'),
+    // Random lives approve only claims that have opened nothing.
+    on('Ada', { ...the.approve, targets: (life) => life.liveClaims }, QUORUM),
     takeOverWill('now'),
     takeOverWill('after'),
   ),

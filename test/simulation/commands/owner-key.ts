@@ -105,7 +105,9 @@ export async function draftPolicy(life: Life, item: RealItem, terms: Terms, with
   const guardianIndex = guardian === null ? undefined : (await life.federation.readIndexes()).get(guardian);
   const first = { guardianIndex, mail: heirsAddressOf(item) };
   const people = executors.map((name, at) => ({ identity: identityOf(name), ...(at === 0 && first) }));
-  const before = { ...EMPTY_PLAN, executors: owner.executors };
+  // Only those who stay, because the client would keep a leaving heir's address from the one who now has it.
+  const staying = owner.executors.filter(({ identity }) => executors.includes(identity.givenNames));
+  const before = { ...EMPTY_PLAN, executors: staying };
   const { named, told } = await life.onDevice(item.device, (device) => nameExecutors(device, people, { before }));
   owner.executors = [...owner.executors.filter((old) => told.every(({ digest }) => digest !== old.digest)), ...told];
   const inheritance = {
