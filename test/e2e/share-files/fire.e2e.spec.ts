@@ -180,7 +180,8 @@ describeWith(['rclone'], 'when all nodes are destroyed after a year', () => {
           .find((text) => guardians.every(({ url }) => text.includes(url)));
       const [address] = /http:\/\/127\S+/.exec(await waitFor('the mail', findMail))!;
       await join(device, inviteVia(kit, address));
-      expect((await checkUp(device)).backups).toMatchObject([{ healthy: 4 }]);
+      // The second owner leaves her app closed, because its check-up would repeat her veto.
+      if (at !== 1) expect((await checkUp(device)).backups).toMatchObject([{ healthy: 4 }]);
     }
   });
 
@@ -209,9 +210,13 @@ describeWith(['rclone'], 'when all nodes are destroyed after a year', () => {
     expect(new Set(outcomes)).toEqual(new Set(['NotApprovedError NOT_APPROVED']));
   });
 
-  it('then recovers the newest version of every backup', async () => {
-    await veto(owners[1]!.device, { claimId: impostor.claimId, backupId: owners[1]!.backupId });
+  it('stops that claim again with her next check-up', async () => {
+    expect((await checkUp(owners[1]!.device)).backups).toMatchObject([{ healthy: 4 }]);
     await pass(2 * HOUR);
+    expect(await failureOf(recover(impostor.device, owners[1]!))).toBe('ClaimClosedError CLAIM_CLOSED');
+  });
+
+  it('then recovers the newest version of every backup', async () => {
     const seeds: string[] = [];
     for (const [at, each] of claims.entries()) {
       await untilReleasable(each);

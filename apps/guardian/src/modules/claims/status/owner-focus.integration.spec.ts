@@ -62,7 +62,7 @@ describeOnBothEngines('when backups are planted under an owner’s name', (datab
     for (const sealed of [first, left, added, last]) expect(await ada.release(stopped, sealed)).toBe('CLAIM_VETOED');
   });
 
-  it('keeps owners apart among planted backups: a release to one neither bars nor shortens the claim for another', async () => {
+  it('keeps the claim for another owner’s backup after a release, but not for a version saved since', async () => {
     await plant(0, 9);
     const slow = await node.enrol('namesake', { delaySeconds: 30 * 86_400 });
     const built = await ada.approvedClaim();
@@ -72,10 +72,7 @@ describeOnBothEngines('when backups are planted under an owner’s name', (datab
     node.clock.time += 40 * DAY;
     expect(await ada.daysLeft(built, slow)).toBeLessThan(0);
     const renewed = await node.enrol('namesake', {}, RENEWAL);
-    expect(await ada.daysLeft(built, renewed)).toBe(30);
-    await node.sweeper.sweep();
-    node.clock.time += 30 * DAY;
-    expect(await ada.release(built, renewed)).toBe('ok');
+    expect(await ada.release(built, renewed)).toBe('BACKUP_SUPERSEDED');
   });
 
   it('counts the signs of life of a key that only a reported history links to her will', async () => {
