@@ -25,9 +25,19 @@ const CONTINUED = 7 * DAY;
 const AFTER_FIRE = 7 * DAY;
 const MAIL_RETRIES = 60 * DAY;
 
+/** Room: a newcomer gets no terms from before the previous epoch, and so dates their change from the reshare that followed it. */
+function knownTerms({ federation: { terms, configs }, guardian, bound }: Reading) {
+  if (bound === 'earliest') return terms;
+  return terms.map((each) => {
+    const [next, second] = configs.filter(({ at }) => at > each.at);
+    const isUnknown = second !== undefined && (guardian?.heldSince ?? Infinity) > next!.at;
+    return { ...each, at: isUnknown ? next!.at : each.at };
+  });
+}
+
 function periodOf(reading: Reading): number {
-  const { claim, item, bound, federation } = reading;
-  const terms = sinceOpened(reading, federation.terms);
+  const { claim, item, bound } = reading;
+  const terms = sinceOpened(reading, knownTerms(reading));
   const daysOf = (policy: Policy): number => {
     const chosen = claim.kind === 'recovery' ? policy.delayDays : policy.will === null ? 0 : policy.will.waitingDays;
     // Room: a default that changed after she had replaced this policy may bind or not.
