@@ -6,15 +6,15 @@ import { ProtocolError } from '../errors.js';
 import { findDocumentFormat, WRONG_ENCODING } from './text-file.js';
 
 const INVISIBLE = /\p{Default_Ignorable_Code_Point}/gu;
-const BEFORE_JOINER = /[\p{M}\p{Script=Arabic}\p{Extended_Pictographic}\p{Emoji_Modifier}]$/u;
+const BEFORE_JOINER = /[\p{M}\p{Script=Arabic}\p{Extended_Pictographic}\p{Emoji_Modifier}]/u;
 const JOINER = /^[\u200c\u200d][\p{L}\p{Extended_Pictographic}]/u;
 
 /** Whether the invisible character at this index shapes a cursive script or an emoji, and so is seen and typed. */
 function isShaping(text: string, at: number): boolean {
-  // A neighbour has up to two code units.
-  const before = text.slice(Math.max(0, at - 2), at);
+  // A neighbour has up to two code units. `/[…]$/u` cannot find it: the V8 of Node.js 26 misses one that has two.
+  const before = Array.from(text.slice(Math.max(0, at - 2), at)).at(-1) ?? '';
   const rest = text.slice(at, at + 3);
-  if (rest.startsWith('\ufe0f')) return rest[1] === '\u20e3' || /\p{Extended_Pictographic}$/u.test(before);
+  if (rest.startsWith('\ufe0f')) return rest[1] === '\u20e3' || /\p{Extended_Pictographic}/u.test(before);
   return JOINER.test(rest) && BEFORE_JOINER.test(before);
 }
 
