@@ -27,13 +27,11 @@ updates:
       others:
         patterns: ['*']
     ignore:
-      # A new major version often drops Node.js 20, so a maintainer chooses it.
+      # A new major version needs changes here, so a maintainer chooses it.
       - dependency-name: '*'
         update-types: ['version-update:semver-major']
-      # Versions after 0.44.0 crash on Node.js 20.
+      # The project pins 0.44.0.
       - dependency-name: argon2
-      # Later versions need Node.js 22, and test/support/runner.mjs extends this one's internals.
-      - dependency-name: jest-light-runner
       # The Fedimint guide describes the behaviour of this build.
       - dependency-name: '@fedimint/*'
 

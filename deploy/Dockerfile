@@ -1,12 +1,12 @@
 # One guardian node. Build from the top of the checkout: docker build -f deploy/Dockerfile -t wardkeep-guardian .
-FROM node:24-bookworm AS build
+FROM node:26-bookworm AS build
 WORKDIR /src
 COPY . .
 # The build context has no git history, so `--version` shows the commit that this names.
 ARG WARDKEEP_COMMIT
 RUN npm run pack -- --no-deb /archive
 
-FROM node:24-bookworm-slim
+FROM node:26-bookworm-slim
 ENV NODE_ENV=production WARDKEEP_DIR=/data
 RUN apt-get update \
  && apt-get install --yes --no-install-recommends ca-certificates rclone \

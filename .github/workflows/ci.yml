@@ -18,7 +18,7 @@ jobs:
     timeout-minutes: 90
     container:
       # The oldest Node.js that we support.
-      image: node:20-bookworm
+      image: node:26-bookworm
       # Tests kill processes, which an init has to reap, and keep their data and programs in /dev/shm, which Docker would mount with noexec.
       options: --init --tmpfs /dev/shm:exec,size=10g
     steps:
@@ -40,6 +40,6 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
       - run: npm run demo
       - run: npm test

@@ -13,7 +13,7 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 360
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       # This tier also makes network namespaces and mounts small disks.
       options: --init --shm-size 10g --privileged
     steps:
@@ -28,7 +28,7 @@ jobs:
   advisories:
     runs-on: ubuntu-latest
     timeout-minutes: 20
-    container: node:24-bookworm
+    container: node:26-bookworm
     steps:
       - uses: actions/checkout@v5
         with:

@@ -14,7 +14,7 @@ export const CHECKS = Object.freeze({
   },
   format: () => runTool('oxfmt/bin/oxfmt', ['--check']),
   imports: () =>
-    runTool('dependency-cruiser/bin/dependency-cruise.mjs', ['--config', IMPORT_RULES, 'libs/*/src', 'apps/*/src']),
+    runTool('dependency-cruiser/bin/dependency-cruiser.mjs', ['--config', IMPORT_RULES, 'libs/*/src', 'apps/*/src']),
   lint: () => run(process.execPath, ['scripts/lint/main.mjs']),
   /** Reads which error codes the tests reached, and so runs after them. */
   codes: () => run(process.execPath, ['scripts/test/codes.mjs']),

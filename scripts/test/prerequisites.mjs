@@ -25,7 +25,6 @@ export function useInstalledPrerequisites(env) {
   const tools = cacheFolder('tools', env);
   const fixtures = join(ROOT, '../shared/fixtures');
   env['PATH'] = [...pathOf(env), join(tools, 'bin')].join(delimiter);
-  env['WARDKEEP_NODES'] ||= join(tools, 'nodes');
   env['WARDKEEP_DEBIAN_ROOT'] ||= join(tools, 'debian');
   env['WARDKEEP_STARTOS_MODULES'] ||= join(tools, 'startos/node_modules');
   env['WARDKEEP_REACT_NATIVE_MODULES'] ||= join(tools, 'react-native/node_modules');
@@ -78,14 +77,4 @@ function isUsablePostgres(folder) {
   if (!existsSync(join(folder, 'initdb'))) return false;
   const { stdout } = spawnSync(join(folder, 'postgres'), ['--version'], { encoding: 'utf8' });
   return Number(/\(PostgreSQL\) (\d+)/.exec(stdout ?? '')?.[1] ?? 0) >= OLDEST_POSTGRES;
-}
-
-/**
- * @param {string} major a major version of Node.js
- * @param {NodeJS.ProcessEnv} [env] `WARDKEEP_NODES` names a folder with `MAJOR/bin/node` for each version
- * @returns {string | null} the binary's path
- */
-export function findNode(major, env = process.env) {
-  const node = env['WARDKEEP_NODES'] ? join(env['WARDKEEP_NODES'], major, 'bin/node') : null;
-  return node !== null && isExecutable(node) ? node : null;
 }

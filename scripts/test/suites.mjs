@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buildFedimint, findMissingForFedimint, ISOLATED_NODE } from '../fedimint.mjs';
 import { ROOT } from '../processes.mjs';
-import { findChromium, findNode, findPostgres } from './prerequisites.mjs';
+import { findChromium, findPostgres } from './prerequisites.mjs';
 import { listSpecs, PROJECTS } from './projects.mjs';
 import { TIERS, tierOf } from './tiers.mjs';
 
@@ -42,30 +42,6 @@ const chromium = () => (findChromium() === null ? { missing: 'Chromium (on the P
 /** Whether a spec declares all its tests with `describeOnPostgres`, so that SQLite has nothing to run. */
 const isForPostgresOnly = (path) => usesPostgres(path) && !containing(/^(it|describe(?!OnPostgres))/m)(path);
 
-/** On the other supported versions of Node.js: the cryptography, the native packages, and everything that the demo touches. */
-const RUNTIMES = ['20', '22', '24', '26']
-  .filter((major) => major !== process.versions.node.split('.')[0])
-  .flatMap((major) => {
-    const needs = () => {
-      const node = findNode(major);
-      return node === null ? { missing: `Node.js ${major} (as ${major}/bin/node in WARDKEEP_NODES)` } : { node };
-    };
-    const suites = {
-      crypto: { project: 'crypto', files: matching(/^(libs\/crypto|test\/vectors)\//) },
-      portable: { project: 'portable' },
-      database: {
-        project: 'integration',
-        files: (path) => /^apps\/guardian\/src\/platform\/(database|config)\//.test(path) && !isForPostgresOnly(path),
-      },
-      demo: {
-        project: 'e2e',
-        files: matching(/^test\/e2e\/packaging\/demo\./),
-        titles: 'recovers the seed, prints timings',
-      },
-    };
-    return Object.entries(suites).map(([name, suite]) => [`node-${major}-${name}`, { ...suite, workers: 2, needs }]);
-  });
-
 /** @type {Readonly<Record<string, Suite>>} */
 export const SUITES = Object.freeze({
   'unit-node': { project: 'unit', workers: 2 },
@@ -82,7 +58,6 @@ export const SUITES = Object.freeze({
     titles: 'on postgresql',
     needs: postgres,
   },
-  ...Object.fromEntries(RUNTIMES),
   upgrade: { project: 'e2e', workers: 2, files: matching(/^test\/compatibility\/upgrade\./) },
   models: { project: 'e2e', workers: 2, files: matching(/^test\/models\//) },
   kills: {
@@ -98,12 +73,11 @@ export const SUITES = Object.freeze({
 /** The static checks of each tier. */
 const STATIC = { quick: ['types', 'format'], ci: ['lint', 'imports'], full: [] };
 const groupOf = (...tiers) => ({ checks: tiers.flatMap((tier) => STATIC[tier]), tiers });
-const runtimes = RUNTIMES.map(([name]) => name);
 
 /** These run each spec file in its own tier. */
 export const TIERED = Object.freeze(['unit-node', 'unit-crypto', 'integration', 'e2e', 'browser', 'fedimint']);
-/** These repeat files with other implementations, on another engine or on another runtime, each in the given tier. */
-const REPEATS = { quick: [], ci: ['unit-portable'], full: ['postgresql', ...runtimes] };
+/** These repeat files with other implementations or on another engine, each in the given tier. */
+const REPEATS = { quick: [], ci: ['unit-portable'], full: ['postgresql'] };
 
 /**
  * What each command runs: checks of `checks.mjs`, and either tiers or whole suites.
@@ -116,7 +90,6 @@ export const GROUPS = Object.freeze({
   full: groupOf(...TIERS),
   extended: groupOf('ci', 'full'),
   unit: { suites: ['unit-node', 'unit-crypto', 'unit-portable'] },
-  runtimes: { suites: runtimes },
 });
 
 /**

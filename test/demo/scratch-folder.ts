@@ -46,7 +46,7 @@ export function makeScratch(name: string, choice: { readonly folder?: string; re
 
 /**
  * A write that was under way, such as a node's last log line, can create a file during the removal. `maxRetries` does not help,
- * because Node.js 20 does not list the folder again.
+ * unless Node.js lists the folder again.
  */
 export function removeFolder(folder: string, passes = REMOVAL_PASSES): void {
   try {

@@ -1,4 +1,4 @@
-import { createRequire, register } from 'node:module';
+import { createRequire, registerHooks } from 'node:module';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { getState, resetState } from 'jest-circus';
@@ -16,7 +16,7 @@ export async function loadTests(specs) {
   await import('../support/load-sources.mjs');
   // Nobody reads the stacks of thousands of failures.
   process.setSourceMapsEnabled(false);
-  register('./sandbox-hooks.mjs', import.meta.url);
+  registerHooks(await import('./sandbox-hooks.mjs'));
   await (specs.some(PROJECTS.crypto)
     ? import('../support/argon2-memoized.mjs')
     : import('../support/argon2-light.mjs'));

@@ -12,7 +12,7 @@ import {
   foldFurtherMarks,
   otherSpellings,
 } from '@wardkeep/protocol/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describeWith } from '../support/prerequisites.js';
 import { callOpener } from './run-opener.js';
 
@@ -124,7 +124,7 @@ describeWith(['python3'], 'the Python opener agrees with the product', () => {
     product: (input: T) => string | null,
     runs = RUNS,
   ) {
-    const samples = fc.sample(
+    const samples = await fc.sample(
       inputs.filter((input) => isKnownToBoth(JSON.stringify(input))),
       { numRuns: runs, seed: 1 },
     );

@@ -16,7 +16,7 @@ import {
   type KitRead,
 } from '@wardkeep/protocol/internal';
 import { mutatedBytes, outcomesOf, seededRng, mutatedText } from '@wardkeep/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 const INVITE = {
   federationId: new Uint8Array(32).fill(1),

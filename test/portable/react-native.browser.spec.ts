@@ -8,7 +8,6 @@ import { build, type Plugin } from 'esbuild';
 import Database from 'libsql';
 import { SCRIPT_OPTIONS } from '#scripts/portable/options.mjs';
 import { ROOT } from '#scripts/processes.mjs';
-import { findNode } from '#scripts/test/prerequisites.mjs';
 import { launchChromium } from '../browser/harness/chromium.js';
 import { serveClientPage } from '../browser/harness/client-page.js';
 import { useRealArgon2 } from '../browser/harness/real-argon2.js';
@@ -59,9 +58,7 @@ describeWith(['hermes'], 'the React Native adapters', () => {
     const alias = { 'react-native-quick-crypto': './test/portable/react-native/quick-crypto.mjs' };
     const stdin = { contents, resolveDir: ROOT };
     const { outputFiles } = await build({ ...SCRIPT_OPTIONS, stdin, alias, external: ['node:crypto'], write: false });
-    const node = findNode('26');
-    if (node === null) throw new Error('Node.js 26 is missing: run bash .ci/prerequisites');
-    expect(execFileSync(node, { input: outputFiles[0]!.text, env: {}, encoding: 'utf8' })).toBe('11\n');
+    expect(execFileSync(process.execPath, { input: outputFiles[0]!.text, env: {}, encoding: 'utf8' })).toBe('11\n');
   });
 
   it('enrol a secret through XMLHttpRequest and SQLite, which Node.js recovers', async () => {

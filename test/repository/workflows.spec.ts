@@ -54,7 +54,6 @@ describe('dependency updates', () => {
         ),
       );
     expect(direct.filter((path) => !satisfies(oldest, packages[path].engines?.node ?? '*'))).toEqual([]);
-    // Later versions crash on Node.js 20.
     expect(packages['node_modules/argon2'].version).toBe('0.44.0');
   });
 });

@@ -1,5 +1,5 @@
 // A module hook that wraps functions of the product. A wrapper is the export of the same name in `recorders.ts` or `defects.ts`.
-import type { LoadHook } from 'node:module';
+import type { LoadHookSync } from 'node:module';
 
 const WRAPPED = {
   recorders: {
@@ -27,8 +27,8 @@ const WRAPPED = {
   },
 };
 
-export const load: LoadHook = async (url, context, next) => {
-  let loaded = await next(url, context);
+export const load: LoadHookSync = (url, context, next) => {
+  let loaded = next(url, context);
   for (const [module, files] of Object.entries(WRAPPED)) {
     const [, names] = Object.entries(files).find(([file]) => url.endsWith(`/${file}.js`)) ?? [];
     if (names === undefined) continue;

@@ -1,6 +1,6 @@
 // `node test/dist/secrecy/main.js [LIFE…]` prints one JSON line per life with what the adversary learns: see docs/development/secrecy-test.md.
 import { mkdtempSync, rmSync } from 'node:fs';
-import { register } from 'node:module';
+import { registerHooks } from 'node:module';
 import { join } from 'node:path';
 import { scratchParent } from '#scripts/test/scratch-parent.mjs';
 import type { Life } from '../simulation/life.js';
@@ -9,6 +9,7 @@ import { installSynchronousCrypto } from '../simulation/world/randomness.js';
 import { installVirtualTime } from '../simulation/world/virtual-time.js';
 import { Adversary } from './adversary.js';
 import { active } from './defects.js';
+import { load } from './hook.js';
 import type { RecordedLife } from './lives.js';
 import { beginTrace } from './recorders.js';
 
@@ -20,7 +21,7 @@ installVirtualTime();
 installSynchronousCrypto();
 await import('../support/cheaper-runtime.mjs');
 installCaches();
-register('./hook.js', import.meta.url);
+registerHooks({ load });
 const { Coverage } = await import('../simulation/coverage.js');
 const { LIVES } = await import('./lives.js');
 const { runLife } = await import('../simulation/run-life.js');

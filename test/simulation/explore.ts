@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Coverage } from './coverage.js';
 import { type Outcome, runLife, type RunOptions, type Script } from './run-life.js';
 import { realNow } from './world/virtual-time.js';
@@ -12,7 +12,7 @@ const invariantOf = ({ failure }: Outcome): string | undefined => failure?.split
 export async function explore(lives: fc.Arbitrary<Script>, seed: number, shrinkSeconds: number, options: RunOptions) {
   const outcomes: Outcome[] = [];
   let deadline = Infinity;
-  const property = fc.asyncProperty(lives, async (script) => {
+  const property = fc.property(fc.noBias(lives), async (script) => {
     // fast-check's own time limits need a real timer.
     if (realNow() > deadline) return true;
     const [first] = outcomes;
@@ -26,13 +26,10 @@ export async function explore(lives: fc.Arbitrary<Script>, seed: number, shrinkS
     outcomes.push(outcome);
     return outcome.failure === null;
   });
-  const { errorInstance } = await fc.check(property, {
-    seed,
-    numRuns: 1,
-    unbiased: true,
-    endOnFailure: shrinkSeconds === 0,
+  await fc.assert(property, { seed, numRuns: 1, endOnFailure: shrinkSeconds === 0 }).catch((error: unknown) => {
+    // A life that has failed is among the outcomes.
+    if (outcomes.length === 0) throw error;
   });
-  const [outcome] = outcomes;
-  if (outcome === undefined) throw errorInstance;
+  const outcome = outcomes[0]!;
   return { outcome, shortest: outcomes.reduce((a, b) => (b.story.length < a.story.length ? b : a)) };
 }

@@ -1,5 +1,5 @@
 // A random life: three owners enrol, six periods of five years pass, and at the end every backup is claimed.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { heirsOf, open } from './commands/claim.js';
 import { type Command, execute, perform, toArbitrary } from './commands/command.js';
 import * as commands from './commands/index.js';

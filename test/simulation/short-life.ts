@@ -1,5 +1,5 @@
 // A short random life: one owner, and random events before, during and after the wait of a claim on her.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { VOTERS, type Voters } from './commands/approve.js';
 import { claimable, heirsOf, open } from './commands/claim.js';
 import { type Command, perform, toArbitrary, command, NO_ARGS } from './commands/command.js';

@@ -1,13 +1,7 @@
 import { hash } from 'node:crypto';
 import { createRequire } from 'node:module';
-import { setFlagsFromString } from 'node:v8';
 
 /* Loaded by `--import` into the workers, nodes and commands of all but the unit tests. It saves processor time and changes no result. */
-
-// A node or a command is short-lived, so only its hottest loops repay the optimising compiler. Later versions of V8 lack these flags.
-const FLAGS = ['--interrupt-budget=8000000', '--no-parallel-scavenge', '--semi-space-growth-factor=16'];
-const isProgram = /(wardkeep(-guardian)?|apps\/\w+\/dist\/main)\.m?js$/.test(process.argv[1] ?? '');
-if (isProgram && process.versions.node.startsWith('20.')) for (const flag of FLAGS) setFlagsFromString(flag);
 
 // In-process nodes all verify the same signatures.
 const sodium = createRequire(import.meta.url)('sodium-native');

@@ -19,23 +19,24 @@ export function initialize(data) {
 }
 
 /** The URL that a package exports. The file need not be built, because the test loads its source instead. */
-async function resolveBuilt(specifier, context, next) {
+function resolveBuilt(specifier, context, next) {
   try {
-    return (await next(specifier, context)).url;
+    return next(specifier, context).url;
   } catch (error) {
     if (error.code === 'ERR_MODULE_NOT_FOUND' && error.url !== undefined) return error.url;
     throw error;
   }
 }
 
-export async function resolve(specifier, context, next) {
+export function resolve(specifier, context, next) {
   if (specifier === '@jest/globals') return { url: GLOBALS, shortCircuit: true };
-  if (context.parentURL?.includes('/node_modules/') !== false) return next(specifier, context);
+  const isRequired = context.conditions.includes('require');
+  if (isRequired || context.parentURL?.includes('/node_modules/') !== false) return next(specifier, context);
   let url;
   if (specifier.startsWith('.')) url = new URL(specifier, context.parentURL);
   else if (/^(@wardkeep\/|#)/.test(specifier)) {
     const own = specifier.startsWith('#') ? conditions : [];
-    const built = await resolveBuilt(specifier, { ...context, conditions: [...own, ...context.conditions] }, next);
+    const built = resolveBuilt(specifier, { ...context, conditions: [...own, ...context.conditions] }, next);
     url = new URL(built.replace(/(\/libs\/[\w-]+)\/dist\//, '$1/src/'));
   } else return next(specifier, context);
   // A test gets a module graph of its own by importing `./file.js?instance=N`.

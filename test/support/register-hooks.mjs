@@ -1,6 +1,7 @@
 import { url as inspectorUrl } from 'node:inspector';
-import { register } from 'node:module';
+import module from 'node:module';
 import { COVERAGE_SWITCH, takeCounts } from './coverage-counters.mjs';
+import { initialize, load, resolve } from './module-hooks.mjs';
 
 /**
  * Lets this process import the TypeScript sources.
@@ -12,5 +13,6 @@ export function registerHooks(conditions) {
   if (collectsCoverage) Object.defineProperty(globalThis, '__coverage__', { get: takeCounts, configurable: true });
   process.setSourceMapsEnabled(true);
   const isDebugged = inspectorUrl() !== undefined;
-  register('./module-hooks.mjs', import.meta.url, { data: { conditions, collectsCoverage, isDebugged } });
+  initialize({ conditions, collectsCoverage, isDebugged });
+  module.registerHooks({ resolve, load });
 }

@@ -1,12 +1,13 @@
 // `npm run test:thefts`: see docs/development/thefts.md.
 import { randomInt } from 'node:crypto';
 import { appendFileSync } from 'node:fs';
-import { register } from 'node:module';
+import { registerHooks } from 'node:module';
 import { parseArgs } from 'node:util';
 import type { EndingName } from './endings.js';
 import type { Outcome } from './search.js';
 import { CHANCE, listGrown, QUICK, SEEDED } from './shares.js';
 import { Tally } from './tally.js';
+import { loadWithout } from './without.js';
 
 const text = { type: 'string' } as const;
 const flag = { type: 'boolean' } as const;
@@ -31,7 +32,7 @@ const histories = wholeNumber(given.histories ?? '0');
 const firstSeed = given.seed === undefined ? randomInt(900_000_000) : wholeNumber(given.seed);
 if (histories > 0) console.log(`--seed ${firstSeed} --histories ${histories} --part ${part}/${parts}`);
 
-if (given.without !== undefined) register('./without.js', import.meta.url, { data: given.without });
+if (given.without !== undefined) registerHooks({ load: loadWithout(given.without) });
 
 // The nodes' world replaces the timers, so it is loaded before the product.
 const { inWorld } = await (given.nodes === true ? import('./nodes/found.js') : import('./rules/rules-world.js'));

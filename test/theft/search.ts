@@ -1,6 +1,6 @@
 // Generates histories, plays them in a world, and shrinks those that fail.
 import { inspect } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type EndingName, ENDINGS, endingsFor } from './endings.js';
 import { EVENTS, play } from './events.js';
 import { History } from './history.js';
@@ -80,7 +80,7 @@ export async function seededHistory(inWorld: InWorld, seed: number, names: reado
     fc.integer({ min: 4, max: MOST_EVENTS }),
     pick(Object.keys(ENDINGS) as EndingName[]),
   );
-  const [[start, drawn, length, ending]] = fc.sample(fc.noBias(drawing), { seed, numRuns: 1 }) as [
+  const [[start, drawn, length, ending]] = (await fc.sample(fc.noBias(drawing), { seed, numRuns: 1 })) as [
     [string[], string[], number, EndingName],
   ];
   return { seed, ...(await run(inWorld, [...start, ...drawn], ending, start.length + length)) };

@@ -1,5 +1,5 @@
 // A module hook that removes one rule of docs/protocol/theft.md, or a part of one, from the compiled protocol, by replacing one function.
-import type { InitializeHook, LoadHook } from 'node:module';
+import type { LoadHookSync } from 'node:module';
 
 /** By the rule's number, or the name of a part of rule 8: a file of `decision/theft`, a function in it, and its replacement, in which `kept` is the original. */
 export const REMOVALS: Record<string, readonly [file: string, name: string, replacement: string]> = {
@@ -32,12 +32,11 @@ export const REMOVALS: Record<string, readonly [file: string, name: string, repl
   ],
 };
 
-let rule = '';
-export const initialize: InitializeHook<string> = (given) => void (rule = given);
-
-export const load: LoadHook = async (url, context, next) => {
-  const loaded = await next(url, context);
-  const [file, name, replacement] = REMOVALS[rule]!;
-  if (!url.endsWith(`/protocol/dist/decision/theft/${file}.js`)) return loaded;
-  return { ...loaded, source: `${String(loaded.source)}\nconst kept = ${name};\n${name} = ${replacement};` };
-};
+export const loadWithout =
+  (rule: string): LoadHookSync =>
+  (url, context, next) => {
+    const loaded = next(url, context);
+    const [file, name, replacement] = REMOVALS[rule]!;
+    if (!url.endsWith(`/protocol/dist/decision/theft/${file}.js`)) return loaded;
+    return { ...loaded, source: `${String(loaded.source)}\nconst kept = ${name};\n${name} = ${replacement};` };
+  };

@@ -65,7 +65,7 @@ for (const [folder, program] of Object.entries(PROGRAMS)) {
     splitting: true,
     platform: 'node',
     format: 'esm',
-    target: 'node20',
+    target: 'node26',
     // Nest and the class names in errors rely on them.
     keepNames: true,
     legalComments: 'inline',

@@ -30,7 +30,7 @@ const ADAPTERS = {
   },
 };
 
-// The package's entry point imports the .wasm file as an ES module, which Node 20 allows only behind a flag.
+// The package's entry point would instantiate the .wasm file with imports that cannot be changed.
 const wasm = await readFile(
   new URL('schema_engine_bg.wasm', import.meta.resolve('@prisma/schema-engine-wasm/schema_engine_bg')),
 );

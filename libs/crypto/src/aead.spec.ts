@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { aeadOverhead, openAead, sealAead } from './aead.js';
 import { concatBytes, decodeHex, utf8 } from './bytes.js';
 import { systemRng } from './rng.js';
@@ -27,9 +27,9 @@ describe('XChaCha20-Poly1305', () => {
     expect(openAead(key, sealed, aad)).toEqual(plaintext);
   });
 
-  it('throws AEAD_FAILED for any one flipped bit', () => {
+  it('throws AEAD_FAILED for any one flipped bit', async () => {
     const sealed = sealAead(key, utf8('secret'), aad, systemRng);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat({ max: sealed.length * 8 - 1 }), (bit) => {
         const altered = new Uint8Array(sealed);
         altered[bit >> 3] = altered[bit >> 3]! ^ (1 << (bit & 7));

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { bech32m } from '@scure/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { decodeBech32m, encodeBech32m } from './bech32m.js';
 import { utf8 } from './bytes.js';
 import { codeOf, coded } from './testing/coded.js';
@@ -8,8 +8,8 @@ import { codeOf, coded } from './testing/coded.js';
 const text = encodeBech32m('wk', utf8('an invite of more than ninety characters needs no limit of ninety characters'));
 
 describe('bech32m', () => {
-  it('round-trips any bytes, also in upper case', () => {
-    fc.assert(
+  it('round-trips any bytes, also in upper case', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => {
         const encoded = encodeBech32m('wk', bytes);
         expect(decodeBech32m('wk', encoded)).toEqual(new Uint8Array(bytes));

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   concatBytes,
   decodeBase64url,
@@ -13,8 +13,8 @@ import {
 import { coded } from './testing/coded.js';
 
 describe('base64url', () => {
-  it("matches Buffer's encoding and round-trips any bytes", () => {
-    fc.assert(
+  it("matches Buffer's encoding and round-trips any bytes", async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 100 }), (bytes) => {
         const text = encodeBase64url(bytes);
         expect(text).toBe(Buffer.from(bytes).toString('base64url'));
@@ -23,8 +23,8 @@ describe('base64url', () => {
     );
   });
 
-  it('accepts only the canonical encoding of each byte string', () => {
-    fc.assert(
+  it('accepts only the canonical encoding of each byte string', async () => {
+    await fc.assert(
       fc.property(
         fc.string({ unit: fc.constantFrom('A', 'Q', 'g', 'w', 'Z', 'z', '0', '9', '-', '_'), maxLength: 9 }),
         (text) => {
@@ -50,8 +50,8 @@ describe('base64url', () => {
 });
 
 describe('hex', () => {
-  it('round-trips any bytes', () => {
-    fc.assert(
+  it('round-trips any bytes', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array(), (bytes) => {
         expect(decodeHex(encodeHex(bytes))).toEqual(new Uint8Array(bytes));
       }),

@@ -21,7 +21,7 @@ export function encodeBase64url(bytes: Uint8Array): string {
  */
 export function decodeBase64url(text: string): Bytes {
   try {
-    return base64urlnopad.decode(text) as Bytes;
+    return base64urlnopad.decode(text);
   } catch {
     // The library's error quotes the text, which may be a secret.
     throw new CryptoError('BYTES_MALFORMED', 'base64url text has a wrong character, length or ending');
@@ -42,7 +42,7 @@ export function decodeHex(text: string): Bytes {
   if (text.length % 2 !== 0 || !/^[0-9a-f]*$/.test(text)) {
     throw new CryptoError('BYTES_MALFORMED', 'hex text must be an even number of characters 0-9 and a-f');
   }
-  return hex.decode(text) as Bytes;
+  return hex.decode(text);
 }
 
 export function concatBytes(...parts: readonly Uint8Array[]): Bytes {

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { encodeHex, utf8 } from './bytes.js';
 import { deriveShards } from './derived-shards.js';
 import { hkdfSha512 } from './hash.js';
@@ -39,7 +39,7 @@ describe('when shards are derived from a secret', () => {
   it('any t shards reconstruct it, t − 1 do not, and all match a reference implementation', async () => {
     const secrets = fc.uint8Array({ minLength: 16, maxLength: 80 });
     await fc.assert(
-      fc.asyncProperty(secrets, sizes, async (secret, [indexes, threshold]) => {
+      fc.property(secrets, sizes, async (secret, [indexes, threshold]) => {
         const shards = deriveShards(secret, indexes, threshold, 'spec');
         for (const [index, shard] of shards)
           expect([...shard]).toEqual(referenceShard(secret, index, threshold, 'spec'));

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   combineCommitments,
   combineParts,
@@ -35,8 +35,8 @@ function pick(sharing: ScalarSharing, indexes: readonly number[]): { index: numb
 describe('Feldman sharing', () => {
   beforeAll(cryptoReady);
 
-  it('any t shares reconstruct the secret, t − 1 do not, and each share verifies', () => {
-    fc.assert(
+  it('any t shares reconstruct the secret, t − 1 do not, and each share verifies', async () => {
+    await fc.assert(
       fc.property(holders, ([indexes, threshold]) => {
         const secret = randomScalar(systemRng);
         const sharing = shareScalar(secret, threshold, indexes, systemRng);
@@ -77,8 +77,8 @@ describe('Feldman sharing', () => {
     expect(verifyPart(x, 3, commitments)).toBe(false);
   });
 
-  it("combines dealers' commitments so that the combined share verifies, for any dealer indexes", () => {
-    fc.assert(
+  it("combines dealers' commitments so that the combined share verifies, for any dealer indexes", async () => {
+    await fc.assert(
       fc.property(
         holders,
         fc.integer({ min: 1, max: 4 }),

@@ -1,6 +1,6 @@
 import { ristretto255 } from '@noble/curves/ed25519.js';
 import { beforeAll, describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { decodeHex } from './bytes.js';
 import {
   addPoints,
@@ -71,10 +71,10 @@ describe('ristretto255', () => {
     expect(() => parseScalar(order, { allowZero: true })).toThrow(coded('SCALAR_INVALID'));
   });
 
-  it('agrees with noble in every operation', () => {
+  it('agrees with noble in every operation', async () => {
     const wide = fc.uint8Array({ minLength: 64, maxLength: 64 });
     const number = (scalar: ScalarBytes): bigint => Point.Fn.fromBytes(scalar);
-    fc.assert(
+    await fc.assert(
       fc.property(wide, wide, (first, second) => {
         const [a, b] = [scalarFromWide(first), scalarFromWide(second)];
         fc.pre(number(a) !== 0n && number(b) !== 0n);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { canonicalizeReceived, canonicalizeSent } from './jcs-body.js';
 
 /** The encoding with which releases 0.8 and 0.9 sign and check responses, without their limit on depth. */
@@ -31,14 +31,14 @@ const { body } = fc.letrec<{ body: object; value: unknown }>((tie) => ({
 const overTheWire = (value: object): object => JSON.parse(JSON.stringify(value));
 
 describe('the canonical form of a body', () => {
-  it('has the bytes of earlier releases, for the sender and for the receiver', () => {
+  it('has the bytes of earlier releases, for the sender and for the receiver', async () => {
     let forms = '';
     const property = fc.property(body, (value) => {
       const former = formerEncoding(value);
       expect([canonicalizeSent(value), canonicalizeReceived(overTheWire(value))]).toEqual([former, former]);
       forms += former;
     });
-    fc.assert(property, { numRuns: 1000, seed: 8785 });
+    await fc.assert(property, { numRuns: 1000, seed: 8785 });
     for (const part of ['\\ud800":', '\u{10000}', '\ud7ffd800', '"__proto__":{', '"toJSON":', '1e+21'])
       expect(forms).toContain(part);
   });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { canonicalize, parseCanonical } from './jcs.js';
 import { coded } from './testing/coded.js';
 
@@ -17,8 +17,8 @@ const { value } = fc.letrec((tie) => ({
 }));
 
 describe('canonicalize', () => {
-  it('round-trips, and does not depend on key order', () => {
-    fc.assert(
+  it('round-trips, and does not depend on key order', async () => {
+    await fc.assert(
       fc.property(value, (any) => {
         const canonical = canonicalize(any);
         expect(canonicalize(parseCanonical(canonical))).toBe(canonical);

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { addScalars, invertScalar, multiplyScalars, scalarFromNumber, subtractScalars } from './group.js';
 import { weightsAtZero } from './lagrange.js';
 import { cryptoReady } from './ready.js';
@@ -23,7 +23,7 @@ describe('Lagrange coefficients at zero', () => {
     expect(weightsAtZero(some)).toMatchObject({ numerators, denominator });
   });
 
-  it('are the same as scalars and as fractions', () => {
+  it('are the same as scalars and as fractions', async () => {
     const scalarOf = (value: bigint) => {
       const digits = [...(value < 0n ? -value : value).toString()];
       const ten = scalarFromNumber(10);
@@ -33,7 +33,7 @@ describe('Lagrange coefficients at zero', () => {
       );
       return value < 0n ? subtractScalars(scalarFromNumber(0), size) : size;
     };
-    fc.assert(
+    await fc.assert(
       fc.property(indexes, (some) => {
         const { byIndex, numerators, denominator } = weightsAtZero(some);
         const one = invertScalar(scalarOf(denominator));

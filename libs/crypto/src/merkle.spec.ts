@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { utf8 } from './bytes.js';
 import { inclusionProof, leafHash, MerkleFrontier, merkleRoot, MerkleTree, verifyInclusion } from './merkle.js';
 import { coded } from './testing/coded.js';
@@ -62,11 +62,11 @@ describe('MerkleFrontier', () => {
     });
   });
 
-  it('throws BYTES_MALFORMED when the encoded length does not match the size', () => {
+  it('throws BYTES_MALFORMED when the encoded length does not match the size', async () => {
     const frontier = MerkleFrontier.empty();
     for (const entry of entries.slice(0, 5)) frontier.append(entry);
     const encoded = frontier.encode();
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat({ max: encoded.length - 1 }), (length) => {
         expect(() => MerkleFrontier.decode(encoded.subarray(0, length))).toThrow(coded('BYTES_MALFORMED'));
       }),

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { padmeLength, padPadme, padToBlock, unpadBlock, unpadPadme } from './padme.js';
 import { coded } from './testing/coded.js';
 
@@ -19,8 +19,8 @@ describe('Padmé', () => {
     expect(padmeLength(length)).toBe(padded);
   });
 
-  it('never grows a length by more than 12 %', () => {
-    fc.assert(
+  it('never grows a length by more than 12 %', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 2 ** 31 - 1 }), (length) => {
         expect(padmeLength(length)).toBeGreaterThanOrEqual(length);
         expect(padmeLength(length)).toBeLessThanOrEqual(length * 1.12);
@@ -29,8 +29,8 @@ describe('Padmé', () => {
     );
   });
 
-  it('round-trips with Padmé and with block padding', () => {
-    fc.assert(
+  it('round-trips with Padmé and with block padding', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 500 }), fc.integer({ min: 1, max: 64 }), (bytes, size) => {
         expect(unpadPadme(padPadme(bytes))).toEqual(new Uint8Array(bytes));
         expect(padToBlock(bytes, size).length % size).toBe(0);

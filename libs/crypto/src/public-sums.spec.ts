@@ -1,6 +1,6 @@
 // @tier ci
 import { beforeAll, describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { combineCommitments, commitmentAt, verifyPart } from './feldman.js';
 import {
   addPoints,
@@ -53,10 +53,10 @@ describe("sums of public points, compared with libsodium's single operations", (
     }
   });
 
-  it('give the same public shares', () => {
+  it('give the same public shares', async () => {
     const points = fc.array(fc.integer().map(pointOf), { minLength: 1, maxLength: 8 });
     const index = fc.oneof(fc.integer({ min: 1, max: 8 }), fc.integer({ min: 1, max: 255 }));
-    fc.assert(fc.property(points, index, (each, x) => expect(commitmentAt(each, x)).toEqual(horner(each, x))));
+    await fc.assert(fc.property(points, index, (each, x) => expect(commitmentAt(each, x)).toEqual(horner(each, x))));
   });
 
   describe.each([2, 3, 4, 5, 8])('with %i commitments', (length) => {

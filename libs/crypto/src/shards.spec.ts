@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { utf8 } from './bytes.js';
 import { combineShards, splitShards } from './shards.js';
 import { coded } from './testing/coded.js';
@@ -12,14 +12,19 @@ describe('shards', () => {
   it('any t shards reconstruct the secret in any order, and t − 1 do not', async () => {
     const secrets = fc.uint8Array({ minLength: 16, maxLength: 40 });
     await fc.assert(
-      fc.asyncProperty(secrets, sizes, fc.infiniteStream(fc.nat()), async (secret, [count, threshold], order) => {
-        const shards = await splitShards(secret, count, threshold);
-        expect(shards).toHaveLength(count);
-        const shuffled = shards.map((shard) => ({ shard, key: order.next().value })).sort((a, b) => a.key - b.key);
-        const chosen = shuffled.slice(0, threshold).map(({ shard }) => shard);
-        expect(await combineShards(chosen)).toEqual(new Uint8Array(secret));
-        if (threshold > 2) expect(await combineShards(chosen.slice(1))).not.toEqual(new Uint8Array(secret));
-      }),
+      fc.property(
+        secrets,
+        sizes,
+        fc.iterator(fc.nat(), { minLength: Infinity }),
+        async (secret, [count, threshold], order) => {
+          const shards = await splitShards(secret, count, threshold);
+          expect(shards).toHaveLength(count);
+          const shuffled = shards.map((shard) => ({ shard, key: order.next().value! })).sort((a, b) => a.key - b.key);
+          const chosen = shuffled.slice(0, threshold).map(({ shard }) => shard);
+          expect(await combineShards(chosen)).toEqual(new Uint8Array(secret));
+          if (threshold > 2) expect(await combineShards(chosen.slice(1))).not.toEqual(new Uint8Array(secret));
+        },
+      ),
       { numRuns: 30 },
     );
   });

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { utf8 } from './bytes.js';
 import { generateDleqProof, verifyDleqProof } from './dleq.js';
 import { commitmentAt, shareScalar } from './feldman.js';
@@ -92,9 +92,9 @@ describe('threshold VOPRF', () => {
     ).toThrow(coded('INDEX_INVALID'));
   });
 
-  it('gives an output that does not depend on the blind', () => {
+  it('gives an output that does not depend on the blind', async () => {
     const key = randomScalar(systemRng);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 50 }), (bytes) => {
         const { blind: kept, alpha } = blind(bytes, systemRng);
         expect(finalize(bytes, kept, multiplyPoint(key, alpha))).toEqual(evaluateWhole(key, bytes));

@@ -1,7 +1,7 @@
 /** Seeded property tests for parsers. */
 import { CryptoError } from '@wardkeep/crypto/internal';
 import { KitError, ProtocolError } from '@wardkeep/protocol/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 const SEED = 20_240_229;
 /** Values that tend to be lengths, markers and separators. */
@@ -70,7 +70,7 @@ export async function outcomesOf<T>(
   errors: readonly CodedErrorClass[] = [],
 ): Promise<string[]> {
   const outcomes = new Set<string>();
-  const property = fc.asyncProperty(inputs, async (input) => {
+  const property = fc.property(inputs, async (input) => {
     try {
       outcomes.add(await parse(input));
     } catch (error) {

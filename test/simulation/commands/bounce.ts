@@ -1,5 +1,5 @@
 import type { CaseView } from '@wardkeep/operator';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { OperatorError } from '../world/guardian.js';
 import { command } from './command.js';
 import { hasSigned, onlineGuardiansFrom } from './decision.js';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { audit } from '../invariants/audit.js';
 import { command, EVERYBODY } from './command.js';
 

@@ -6,7 +6,7 @@ import {
   type ChangePreview,
 } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { hasWill, identityOf, newestOf } from '../people.js';
 import { command } from './command.js';
 import { activeItems, addVersion, canRenew, draftPolicy, TERMS } from './owner-key.js';

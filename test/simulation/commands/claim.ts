@@ -1,6 +1,6 @@
 import { joinClaim, openClaim, readState, sendEvidence } from '@wardkeep/client/internal';
 import { signingKeyPairFromSeed } from '@wardkeep/crypto/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { EVIDENCE } from '../invariants/cases.js';
 import type { Life } from '../life.js';
 import {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { checkAnnouncements } from '../invariants/announcements.js';
 import { notePolicies } from '../invariants/personal-data.js';
 import { checkReleases } from '../invariants/releases.js';

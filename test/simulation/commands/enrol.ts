@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Life } from '../life.js';
 import type { Form } from '../oracle/history.js';
 import { type Owner, OWNERS, type RealItem } from '../people.js';

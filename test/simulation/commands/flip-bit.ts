@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Life } from '../life.js';
 import { newestOf, type RealItem } from '../people.js';
 import type { Guardian } from '../world/guardian.js';

@@ -1,5 +1,5 @@
 import { ClientError, recover, WrongMemorableError } from '@wardkeep/client/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { checkReleases } from '../invariants/releases.js';
 import type { Life } from '../life.js';
 import { guessLimitOf, pathOf } from '../oracle/release.js';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { command } from './command.js';
 import { decide, hasSigned, onlineGuardiansFrom } from './decision.js';
 

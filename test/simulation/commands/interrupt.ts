@@ -1,6 +1,6 @@
 // Operations whose requests reach too few guardians.
 import { dropEnrolment, resumeEnrolment, TooFewGuardiansError } from '@wardkeep/client/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { audit } from '../invariants/audit.js';
 import type { Life } from '../life.js';
 import { DAY } from '../oracle/history.js';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { DAY } from '../oracle/history.js';
 import { skip } from '../world/virtual-time.js';
 import { command } from './command.js';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { command, EVERYBODY } from './command.js';
 
 /** From now on, every device's clock is wrong by this much. The oracle is not told, so it may change nothing (promise 7). */

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { DAY } from '../oracle/history.js';
 import { command, EVERYBODY } from './command.js';
 import { beginReshare } from './reshare.js';

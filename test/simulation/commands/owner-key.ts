@@ -2,7 +2,7 @@
 import { commitRenewal, enrol, type EnrolmentResult, nameExecutors } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { DEFAULT_INHERITANCE, EMPTY_PLAN } from '@wardkeep/protocol/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { checkVersionSuite } from '../invariants/suites.js';
 import type { Life } from '../life.js';
 import { type Act, DAY, type Policy, type Will } from '../oracle/history.js';

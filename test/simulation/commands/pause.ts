@@ -1,6 +1,6 @@
 import type { CasesResponse } from '@wardkeep/operator';
 import { encodeBodyWhole } from '@wardkeep/protocol/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { audit } from '../invariants/audit.js';
 import { informedGuardians } from '../invariants/cases.js';
 import type { Life } from '../life.js';

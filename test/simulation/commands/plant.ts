@@ -9,7 +9,7 @@ import {
 } from '@wardkeep/client/internal';
 import { SecretBytes, signingKeyPairFromSeed, utf8 } from '@wardkeep/crypto/internal';
 import { DEFAULT_INHERITANCE, EMPTY_PLAN, parseEnvelopeOf, signStatement } from '@wardkeep/protocol/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { audit } from '../invariants/audit.js';
 import type { Life } from '../life.js';
 import { HOUR } from '../oracle/history.js';

@@ -3,7 +3,7 @@ import { fromUtf8 } from '@wardkeep/crypto/internal';
 import type { CaseView } from '@wardkeep/operator';
 import { parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import { isDeepStrictEqual } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { checkAttachments } from '../invariants/cases.js';
 import { checkBeneficiaryIsTold } from '../invariants/mail.js';
 import { explain } from '../invariants/releases.js';

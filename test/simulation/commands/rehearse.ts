@@ -1,5 +1,5 @@
 import { rehearse as sendRehearsal } from '@wardkeep/client/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Life } from '../life.js';
 import { expectedRehearsal } from '../oracle/rehearsal.js';
 import { mailPrefixOf, newestOf, type RealItem } from '../people.js';

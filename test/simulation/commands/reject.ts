@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { checkReleases } from '../invariants/releases.js';
 import type { Life } from '../life.js';
 import type { RealClaim } from '../people.js';

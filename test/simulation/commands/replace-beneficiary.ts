@@ -1,5 +1,5 @@
 import { changePolicyChecked, previewBeneficiaryChange } from '@wardkeep/client/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { EXECUTORS, hasWill, heirsAddressOf, identityOf } from '../people.js';
 import { chooseIfAsked } from './choose.js';
 import { command, NO_ARGS } from './command.js';

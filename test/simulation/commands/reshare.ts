@@ -1,5 +1,5 @@
 import type { ReshareStage } from '@wardkeep/operator';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Life } from '../life.js';
 import { HOUR } from '../oracle/history.js';
 import type { Thresholds } from '../world/federation.js';

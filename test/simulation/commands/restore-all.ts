@@ -1,6 +1,6 @@
 import { claimStatus, finishRecovery, recover, restoreBackups, WrongMemorableError } from '@wardkeep/client/internal';
 import { fromUtf8 } from '@wardkeep/crypto/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { command } from './command.js';
 import { takeOver, unfinishedClaims, wantedBy } from './recover.js';
 

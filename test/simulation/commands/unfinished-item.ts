@@ -1,6 +1,6 @@
 // A new item is cut off, and the owner's app starts again after her life has moved on.
 import { finishEnrolments } from '@wardkeep/client/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { command, NO_ARGS } from './command.js';
 import { newItem } from './enrol.js';
 import { interrupt } from './interrupt.js';

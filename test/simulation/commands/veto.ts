@@ -1,5 +1,5 @@
 import { RefusedError, veto as sendVeto } from '@wardkeep/client/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Life } from '../life.js';
 import { claimedItems, type RealClaim, type RealItem, THIEF } from '../people.js';
 import { command } from './command.js';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { checkRedundancy } from '../invariants/redundancy.js';
 import type { Life } from '../life.js';
 import { DAY, HOUR } from '../oracle/history.js';

@@ -18,7 +18,7 @@ import {
   hasFedimintWalletTitle,
 } from '@wardkeep/protocol/internal';
 import { fedimintInvite } from '@wardkeep/testing/fedimint-invites';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Life } from '../life.js';
 import { expectedRehearsal } from '../oracle/rehearsal.js';
 import { hasAnswered } from '../oracle/truth.js';

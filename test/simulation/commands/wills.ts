@@ -1,6 +1,6 @@
 import { claimStatus } from '@wardkeep/client/internal';
 import type { CaseView } from '@wardkeep/operator';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { willsLeftTo } from '../invariants/wills.js';
 import type { Life } from '../life.js';
 import { type Bound, HOUR } from '../oracle/history.js';

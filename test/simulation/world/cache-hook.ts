@@ -1,5 +1,5 @@
 // A module hook that puts the caches of `caches.ts` around functions of the product.
-import type { LoadHook } from 'node:module';
+import type { LoadHookSync } from 'node:module';
 
 const WRAPPED = [
   ['/protocol/dist/statements/envelope.js', 'parseEnvelope', 'cacheByText'],
@@ -10,8 +10,8 @@ const WRAPPED = [
 
 const CACHES = JSON.stringify(new URL('caches.js', import.meta.url).href);
 
-export const load: LoadHook = async (url, context, next) => {
-  const loaded = await next(url, context);
+export const load: LoadHookSync = (url, context, next) => {
+  const loaded = next(url, context);
   const [, name, wrap] = WRAPPED.find(([file]) => url.endsWith(file)) ?? [];
   if (name === undefined) return loaded;
   return {

@@ -1,16 +1,13 @@
 // Caches that save processor time and change no result.
-import { register } from 'node:module';
-import { setFlagsFromString } from 'node:v8';
+import { registerHooks } from 'node:module';
 import type { SealingKeyPair } from '@wardkeep/crypto/internal';
+import { load } from './cache-hook.js';
 
 const CAPACITY = 5000;
 
 /** Call it before the product is loaded. */
 export function installCaches(): void {
-  register('./cache-hook.js', import.meta.url);
-  // Helper threads cost more processor time than they save. Later versions of V8 lack these flags.
-  if (process.versions.node.startsWith('20.'))
-    for (const flag of ['--no-parallel-scavenge', '--semi-space-growth-factor=16']) setFlagsFromString(flag);
+  registerHooks({ load });
   const { DateTimeFormat } = Intl;
   const formatOf = cacheByText((text) => new DateTimeFormat(...(JSON.parse(text) as [])));
   Intl.DateTimeFormat = new Proxy(DateTimeFormat, {

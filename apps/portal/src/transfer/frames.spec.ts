@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { collectFrame, framesOf, MAX_FRAMES, textOf, type Collected } from './frames.js';
 
 const exported = fc.string({
@@ -12,17 +12,19 @@ const collect = (frames: readonly string[], from: Collected | null = null): Coll
   frames.reduce(collectFrame, from);
 
 describe('when a text is split into QR frames', () => {
-  it('is reassembled from frames in any order, with duplicates', () => {
+  it('is reassembled from frames in any order, with duplicates', async () => {
     const shuffled = exported.chain((text) => {
       const frames = [...framesOf(text)];
       const again = fc.array(fc.constantFrom(...frames), { maxLength: 9 });
       return fc.tuple(fc.constant(text), again, fc.shuffledSubarray(frames, { minLength: frames.length }));
     });
-    fc.assert(fc.property(shuffled, ([text, again, all]) => expect(textOf(collect([...again, ...all]))).toBe(text)));
+    await fc.assert(
+      fc.property(shuffled, ([text, again, all]) => expect(textOf(collect([...again, ...all]))).toBe(text)),
+    );
   });
 
-  it('has frames of at most 720 characters', () => {
-    fc.assert(
+  it('has frames of at most 720 characters', async () => {
+    await fc.assert(
       fc.property(exported, (text) => {
         const lengths = framesOf(text).map((frame) => frame.length);
         expect(lengths).toHaveLength(Math.ceil(text.length / 700));
@@ -42,14 +44,14 @@ describe('when other codes are scanned during a transfer', () => {
   const some = collect(frames.slice(0, 2));
   const [first = ''] = frames;
 
-  it('ignores anything that is not a frame of this transfer', () => {
-    fc.assert(
+  it('ignores anything that is not a frame of this transfer', async () => {
+    await fc.assert(
       fc.property(fc.string(), (read) => {
         expect(collectFrame(some, read)).toBe(some);
         expect(collectFrame(null, read)).toBeNull();
       }),
     );
-    fc.assert(fc.property(exported, (text) => expect(collect(framesOf(text), some)).toBe(some)));
+    await fc.assert(fc.property(exported, (text) => expect(collect(framesOf(text), some)).toBe(some)));
   });
 
   it.each([
@@ -75,11 +77,11 @@ describe('when other codes are scanned during a transfer', () => {
 });
 
 describe('when one scan of a frame is damaged', () => {
-  it('gives the original text after further rounds, or keeps waiting, but never another text', () => {
+  it('gives the original text after further rounds, or keeps waiting, but never another text', async () => {
     const text = 'ab:-'.repeat(400);
     const frames = framesOf(text);
     const edits = fc.tuple(fc.nat(2), fc.oneof(fc.nat(20), fc.nat(700)), fc.nat(2), fc.string({ maxLength: 2 }));
-    const outcomes = fc.sample(edits, { seed: 1, numRuns: 300 }).map(([which, at, removed, added]) => {
+    const outcomes = (await fc.sample(edits, { seed: 1, numRuns: 300 })).map(([which, at, removed, added]) => {
       const frame = frames[which] ?? '';
       const damaged = `${frame.slice(0, at)}${added}${frame.slice(at + removed)}`;
       const collected = collect([damaged, ...frames, ...frames]);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { groupByAgreement } from './agree.js';
 
 const own = (value: string): string => value;
@@ -30,8 +30,8 @@ describe('groupByAgreement', () => {
     ]);
   });
 
-  it('finds at most one majority group, the same in any order', () => {
-    fc.assert(
+  it('finds at most one majority group, the same in any order', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.constantFrom('x', 'y', 'z'), { minLength: 1, maxLength: 9 }), (values) => {
         const said = values.map((value, at) => ({ index: at + 1, value }));
         const need = Math.floor(values.length / 2) + 1;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { encodeBodyWhole, FRAME_TYPE, JSON_TYPE, LIMITS } from '@wardkeep/protocol/internal';
 import { mutatedBytes, outcomesOf } from '@wardkeep/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { fetchTransport, TransportError } from './transport.js';
 
 const HEAD = { part: { index: 2, sealed: 'ü\n"' } };

@@ -1,3 +1,4 @@
+/** Tells whether two records are about one backup. */
 import type { StoredBackup } from '../core/index.js';
 
 export function isSameBackup(

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { lineField } from '@wardkeep/protocol/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { distinctLabel, toLabel, withExtension } from './secret-label.js';
 
 describe('toLabel', () => {
@@ -12,8 +12,11 @@ describe('toLabel', () => {
     ['a cut inside a surrogate pair', `${'x'.repeat(79)}\u{1f511}\u{1f511}`, 'x'.repeat(79)],
   ])('handles %s', (_, name, label) => expect(toLabel(name)).toBe(label));
 
-  it('gives a valid label or nothing for any text', () => {
-    const labels = fc.sample(fc.string({ unit: 'binary', maxLength: 120, size: 'max' }), { seed: 1, numRuns: 500 });
+  it('gives a valid label or nothing for any text', async () => {
+    const labels = await fc.sample(fc.string({ unit: 'binary', maxLength: 120, size: 'max' }), {
+      seed: 1,
+      numRuns: 500,
+    });
     const made = labels.map((text) => toLabel(text)).filter((label) => label !== '');
     expect(made.filter((label) => !lineField(80).safeParse(label).success)).toEqual([]);
     expect(made.length).toBeGreaterThan(400);

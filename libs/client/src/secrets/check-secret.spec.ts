@@ -1,7 +1,7 @@
 // @tier ci
 import { describe, expect, it } from '@jest/globals';
 import { utf8 } from '@wardkeep/crypto/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { canonicalSecret, checkSecret } from './check-secret.js';
 import { checkSeedPhrase } from './seed-phrase.js';
 
@@ -230,12 +230,12 @@ describe('checkSecret', () => {
 
   it('warns of any letter or digit inserted into a key', async () => {
     const edits = fc.tuple(fc.constantFrom(NSEC, XPRV), fc.nat(60), fc.constantFrom('q', '0', 'l', 'B', 'é', '字'));
-    for (const [key, at, extra] of fc.sample(edits, { seed: 1, numRuns: 40 }))
+    for (const [key, at, extra] of await fc.sample(edits, { seed: 1, numRuns: 40 }))
       expect(await check(key.slice(0, at) + extra + key.slice(at))).not.toEqual([]);
   });
 
   it('reports arbitrary bytes as unrecognised', async () => {
-    for (const bytes of fc.sample(fc.uint8Array({ maxLength: 200, size: 'max' }), { seed: 1, numRuns: 30 }))
+    for (const bytes of await fc.sample(fc.uint8Array({ maxLength: 200, size: 'max' }), { seed: 1, numRuns: 30 }))
       expect(await checkSecret({ kind: 'seed', bytes })).toEqual(['unrecognised']);
   });
 

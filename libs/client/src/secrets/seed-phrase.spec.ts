@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { checkSeedPhrase, mayBeForeign } from './seed-phrase.js';
 import { loadWordLists } from './word-lists.js';
 
@@ -80,10 +80,10 @@ describe('when more than a seed is typed', () => {
     [`${PHRASE} `.repeat(100), { status: 'too-long' }],
   ])('does not accept %#', (text, expected) => expect(checkSeedPhrase(text)).toMatchObject(expected));
 
-  it('accepts nothing after the seed but white space', () => {
+  it('accepts nothing after the seed but white space', async () => {
     const extra = fc.string({ unit: 'grapheme', minLength: 1 }).filter((text) => /[^\s\p{Cf}]/u.test(text));
     const holds = fc.property(extra, (text) => checkSeedPhrase(`${PHRASE} ${text}`).status !== 'valid');
-    expect(fc.check(holds, { seed: 1, numRuns: 300 }).counterexample).toBeNull();
+    await expect(fc.assert(holds, { seed: 1, numRuns: 300 })).resolves.toBeUndefined();
   });
 });
 

@@ -26,7 +26,7 @@ export const curve25519: Curve25519 = Object.freeze({
       return false;
     }
   }, 'ristrettoIsPoint'),
-  reduce: (wide: Uint8Array) => Fn.toBytes(Fn.create(bytesToNumberLE(wide))) as Bytes,
+  reduce: (wide: Uint8Array) => Fn.toBytes(Fn.create(bytesToNumberLE(wide))),
   addScalars: (a: Uint8Array, b: Uint8Array) => encode(Fn.add(decode(a), decode(b))),
   subtractScalars: (a: Uint8Array, b: Uint8Array) => encode(Fn.sub(decode(a), decode(b))),
   multiplyScalars: (a: Uint8Array, b: Uint8Array) => encode(Fn.mul(decode(a), decode(b))),
@@ -37,14 +37,11 @@ export const curve25519: Curve25519 = Object.freeze({
     'ristrettoMultiply',
   ),
   addPoints: costly(
-    (a: Uint8Array, b: Uint8Array) => Point.fromBytes(a).add(Point.fromBytes(b)).toBytes() as Bytes,
+    (a: Uint8Array, b: Uint8Array) => Point.fromBytes(a).add(Point.fromBytes(b)).toBytes(),
     'ristrettoAdd',
   ),
-  x25519PublicKey: costly((seed: Uint8Array) => x25519.getPublicKey(seed) as Bytes, 'x25519PublicKey'),
-  x25519: costly(
-    (seed: Uint8Array, publicKey: Uint8Array) => x25519.getSharedSecret(seed, publicKey) as Bytes,
-    'x25519',
-  ),
+  x25519PublicKey: costly((seed: Uint8Array) => x25519.getPublicKey(seed), 'x25519PublicKey'),
+  x25519: costly((seed: Uint8Array, publicKey: Uint8Array) => x25519.getSharedSecret(seed, publicKey), 'x25519'),
 });
 
 /** The library refuses to multiply by zero. */
@@ -54,4 +51,4 @@ function multiply(point: InstanceType<typeof Point>, scalar: Uint8Array): Bytes 
 }
 
 const decode = (scalar: Uint8Array): bigint => Fn.fromBytes(scalar);
-const encode = (scalar: bigint): Bytes => Fn.toBytes(scalar) as Bytes;
+const encode = (scalar: bigint): Bytes => Fn.toBytes(scalar);

@@ -1,6 +1,6 @@
 // @tier ci
 import { beforeAll, describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { decodeHex } from '../bytes.js';
 import { curve25519 as browser } from './browser.js';
 import { curve25519 as node } from './node.js';
@@ -33,8 +33,8 @@ const scalar = fc.oneof(
 );
 
 describe('the Node and browser implementations of curve25519', () => {
-  it('agree on scalar arithmetic', () => {
-    fc.assert(
+  it('agree on scalar arithmetic', async () => {
+    await fc.assert(
       fc.property(bytes(64), scalar, scalar, (wide, a, b) => {
         both((curve) => curve.reduce(wide));
         both((curve) => curve.addScalars(a, b));
@@ -48,8 +48,8 @@ describe('the Node and browser implementations of curve25519', () => {
     both((curve) => curve.reduce(new Uint8Array(64).fill(255)));
   });
 
-  it('agree on point arithmetic', () => {
-    fc.assert(
+  it('agree on point arithmetic', async () => {
+    await fc.assert(
       fc.property(scalar, scalar, (a, b) => {
         const [first, second] = [a, b].map((each) => both((curve) => curve.multiplyBase(each)) as Uint8Array);
         if (first === undefined || second === undefined) throw new Error('two points');
@@ -70,8 +70,8 @@ describe('the Node and browser implementations of curve25519', () => {
     expect(both((curve) => curve.addPoints(base, minus))).toEqual(zero);
   });
 
-  it('agree on the validity of random bytes, valid points, and points with a flipped bit', () => {
-    fc.assert(
+  it('agree on the validity of random bytes, valid points, and points with a flipped bit', async () => {
+    await fc.assert(
       fc.property(bytes(32), scalar, fc.nat(255), (random, a, bit) => {
         fc.pre(random.some((byte) => byte !== 0));
         both((curve) => curve.isPoint(random));
@@ -90,8 +90,8 @@ describe('the Node and browser implementations of curve25519', () => {
     }
   });
 
-  it('derive the same X25519 public keys, and match RFC 7748 §6.1', () => {
-    fc.assert(
+  it('derive the same X25519 public keys, and match RFC 7748 §6.1', async () => {
+    await fc.assert(
       fc.property(bytes(32), (seed) => {
         both((curve) => curve.x25519PublicKey(seed));
       }),

@@ -6,7 +6,7 @@ import type { QuorumCertificate } from '../decision/votes/certificate.js';
 import { CLAIM_TRANSITIONS, type ClaimStatus } from '../decision/status/claim-state.js';
 import { NOW } from './claims.fixture.js';
 import { dueClaimNotifications, reminderSender } from './notifications.js';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 const DAY = 86_400_000;
 type Facts = Parameters<typeof dueClaimNotifications>[0];
@@ -35,9 +35,9 @@ const due = (...about: Parameters<typeof factsOf>) =>
   );
 
 describe('claim notifications', () => {
-  it("are not due before a recovery's first approval or an inheritance claim's admission", () => {
+  it("are not due before a recovery's first approval or an inheritance claim's admission", async () => {
     const statuses = fc.constantFrom(...(Object.keys(CLAIM_TRANSITIONS) as ClaimStatus[]));
-    fc.assert(
+    await fc.assert(
       fc.property(statuses, fc.boolean(), (status, ofHeirs) => {
         const unmet = ofHeirs
           ? ({ kind: 'inheritance', admittedAt: null } as const)

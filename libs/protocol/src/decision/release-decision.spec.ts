@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { CLAIM_ID, NOW, voteOf } from '../claims/claims.fixture.js';
 import { LIMITS } from '../limits.js';
 import { EPOCHS } from '../membership/members.fixture.js';
@@ -119,7 +119,7 @@ describe.each(EPOCHS)('the release decision in epoch $epoch', (federation) => {
     expect(missing).toEqual(decide({ votes: few, now: due, vetoed: true }));
   });
 
-  it('is only ever allowed with q standing approvals, no veto and an elapsed delay', () => {
+  it('is only ever allowed with q standing approvals, no veto and an elapsed delay', async () => {
     // Weighted towards release: with uniform choices almost no run has a quorum, and the property checks nothing.
     const rarely = fc.nat(7).map((drawn) => drawn === 7);
     const voters = fc
@@ -140,7 +140,7 @@ describe.each(EPOCHS)('the release decision in epoch $epoch', (federation) => {
     const outcomes = new Set<string>();
     const signed = (decision: 'approve' | 'reject') => indexes.map((index) => voteOf(index, decision, {}, federation));
     const [approvals, rejections] = [signed('approve'), signed('reject')];
-    fc.assert(
+    await fc.assert(
       fc.property(given, ({ cast, hours, isPractice, ...rest }) => {
         const now = NOW + hours * HOUR;
         const known = cast.map(({ nth, reject, after }) => ({

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { aeadOverhead, padmeLength, SecretBytes } from '@wardkeep/crypto/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { encodeBundle, maxSecretBytes, parseBundle } from './bundle.js';
 import { backupOf, federationOf } from '../backups/enrolment.fixture.js';
 import { sealBackup } from '../backups/seal-backup.js';
@@ -48,8 +48,8 @@ describe("a backup's label", () => {
 });
 
 describe('the maximum secret size', () => {
-  it('fits into the payload that a federation allows', () => {
-    fc.assert(
+  it('fits into the payload that a federation allows', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 4096, max: 2 * MIB }), (most) => {
         expect(payloadOf(maxSecretBytes(most))).toBeLessThanOrEqual(most);
       }),

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import * as z from 'zod';
 import { isProtocolError } from '../errors.js';
 import { parseJsonFile } from './json-file.js';
@@ -38,7 +38,7 @@ describe('when a JSON file is read', () => {
     expect(parseJsonFile(bytes, schema, 'file', { allowsRepeatedKeys: true })).toEqual({ name: 'Ada' });
   });
 
-  it('gives a value or TEXT_INVALID for any text', () => {
+  it('gives a value or TEXT_INVALID for any text', async () => {
     const unit = fc.constantFrom(...'{}[]:,\n/\\1\u00a0"', '"name"', '"ports"', '"__proto__"', 'null');
     const property = fc.property(fc.oneof(fc.string({ unit }), fc.json()), (text) => {
       try {
@@ -47,6 +47,6 @@ describe('when a JSON file is read', () => {
         expect(isProtocolError(error, 'TEXT_INVALID')).toBe(true);
       }
     });
-    fc.assert(property, { seed: 1, numRuns: 1000 });
+    await fc.assert(property, { seed: 1, numRuns: 1000 });
   });
 });

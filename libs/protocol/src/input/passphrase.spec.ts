@@ -1,6 +1,6 @@
 // @tier ci
 import { describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { keySourceRequest } from '../../../operator/src/api/seal.js';
 import { shareFileRequest } from '../../../operator/src/api/share-files.js';
 import { normalizePassphrase, parseNewPassphrase } from './passphrase.js';
@@ -33,12 +33,12 @@ describe('when a passphrase is chosen', () => {
     );
   });
 
-  it('normalises to a fixed point, because the CLI and the node both do it', () => {
+  it('normalises to a fixed point, because the CLI and the node both do it', async () => {
     const unit = fc.constantFrom(...'a1 \n\u200b\u200c\u200d\u0308\ufe0f\u00a0\u2019م❤\ufb01');
     const property = fc.property(fc.string({ unit }), (text) => {
       expect(normalizePassphrase(normalizePassphrase(text))).toBe(normalizePassphrase(text));
     });
-    fc.assert(property, { seed: 1, numRuns: 5000 });
+    await fc.assert(property, { seed: 1, numRuns: 5000 });
   });
 
   it.each(['nine herons over\nthe old mill', 'nine herons \ufffdver the mill', `short${'\u200b'.repeat(20)}`])(

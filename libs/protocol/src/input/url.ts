@@ -1,6 +1,6 @@
 /** Parses URLs that people type. */
 
-/** Returns null if the text is no URL. Once optimised, Node.js 20's `URL.canParse` rejects valid hosts with letters such as ó. */
+/** Returns null if the text is no URL. Safari 16 has no `URL.parse`. */
 export function findUrl(text: string): URL | null {
   try {
     return new URL(text);

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from '@jest/globals';
 import { decodeHex, encodeBech32m, encodeHex } from '@wardkeep/crypto/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { encodeInvite, encodeInviteParts, encodeUint, parseInvite } from './invite-code.js';
 import { INVITE_LIMITS, type Invite } from './invite.js';
 import { bytes, invite, required, withCode } from './invites.fixture.js';
@@ -193,8 +193,8 @@ const anyInvite: fc.Arbitrary<Invite> = fc
   .filter((drawn) => drawn.guardianUrls.every((url) => url.length <= INVITE_LIMITS.urlBytes));
 
 describe('properties of invite codes', () => {
-  it('round-trip every invite, in lower and upper case', () => {
-    fc.assert(
+  it('round-trip every invite, in lower and upper case', async () => {
+    await fc.assert(
       fc.property(anyInvite, (drawn) => {
         const text = encodeInvite(drawn);
         expect(parseInvite(text)).toEqual(drawn);
@@ -204,9 +204,9 @@ describe('properties of invite codes', () => {
     );
   });
 
-  it('detect up to four altered characters', () => {
+  it('detect up to four altered characters', async () => {
     const wrong = fc.array(fc.tuple(fc.nat(), fc.nat({ max: 30 })), { minLength: 1, maxLength: 4 });
-    fc.assert(
+    await fc.assert(
       fc.property(anyInvite, wrong, (drawn, changes) => {
         const text = Array.from(encodeInvite(drawn));
         const alphabet = 'qpzry9x8gf2tvdw0s3jn54khce6mua7l';
@@ -223,12 +223,12 @@ describe('properties of invite codes', () => {
     );
   });
 
-  it('parse any text to an invite or an INVITE_ error', () => {
+  it('parse any text to an invite or an INVITE_ error', async () => {
     const text = fc.oneof(
       fc.string({ unit: 'binary' }),
       fc.uint8Array({ maxLength: 200 }).map((raw) => encodeBech32m('wk', raw)),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(text, (drawn) => {
         try {
           parseInvite(drawn);

@@ -2,7 +2,7 @@
 import { describe, expect, it } from '@jest/globals';
 import encodeQR from 'qr';
 import decodeQR from 'qr/decode.js';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { encodeClaimCode, findClaimCode } from '../claims/claim-code.js';
 import { encodeInvite, parseInvite } from './invite-code.js';
 import { invite } from './invites.fixture.js';
@@ -54,11 +54,11 @@ describe('when a link is read', () => {
     ['user', `https://${other}@evil.example/#${code}`],
   ])('ignores a code in its %s', (_, link) => expect(parseInvite(link)).toEqual(invite));
 
-  it('finds the code in the fragment for any host, path and query', () => {
+  it('finds the code in the fragment for any host, path and query', async () => {
     const host = fc.domain();
     const rest = fc.webPath();
     const query = fc.webQueryParameters();
-    fc.assert(
+    await fc.assert(
       fc.property(host, rest, query, (domain, path, search) => {
         const before = `https://${domain}${path}?${search}`;
         expect(parseInvite(`${before}#${code}`)).toEqual(invite);
@@ -71,11 +71,11 @@ describe('when a link is read', () => {
 describe('when the code of a claim is read', () => {
   const claim = encodeClaimCode(CLAIM);
 
-  it('round-trips every claim id, even with garbage around the code', () => {
+  it('round-trips every claim id, even with garbage around the code', async () => {
     const around = fc
       .string({ unit: 'binary', maxLength: 50 })
       .filter((text) => !/wc1|#/i.test(text.normalize('NFKC')));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uint8Array({ minLength: 32, maxLength: 32 }), around, around, (bytes, before, after) => {
         const id = Buffer.from(bytes).toString('base64url');
         expect(findClaimCode(`${before} ${encodeClaimCode(id).toUpperCase()} ${after}`)).toBe(id);
@@ -92,8 +92,8 @@ describe('when the code of a claim is read', () => {
     ['a shorter id', encodeClaimCode(CLAIM.slice(0, 40))],
   ])('is null for %s', (_, text) => expect(findClaimCode(text)).toBeNull());
 
-  it('is null for any garbage', () => {
-    fc.assert(
+  it('is null for any garbage', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary' }), (text) => expect(findClaimCode(`wc1${text}`)).toBeNull()),
       { numRuns: 500 },
     );

@@ -1,7 +1,7 @@
 // @tier ci
 import { describe, expect, it } from '@jest/globals';
 import { utf8 } from '@wardkeep/crypto/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ProtocolError } from '../errors.js';
 import { encodeInvite, encodeInviteParts, parseInvite, type TaggedPart } from './invite-code.js';
 import { bytes, invite as withToken, required, withCode } from './invites.fixture.js';
@@ -75,11 +75,11 @@ describe('when a paper code is parsed', () => {
     expect(() => parsePaperCode(scanned.slice(0, -30))).toThrow(withCode('INVITE_TRUNCATED'));
   });
 
-  it('round-trips any valid names', () => {
+  it('round-trips any valid names', async () => {
     const name = fc
       .string({ unit: 'grapheme', maxLength: 100, size: 'max' })
       .filter((text) => text.length <= 200 && !/[\p{Cc}\u2028-\u202E\u2066-\u2069]/u.test(text));
-    fc.assert(
+    await fc.assert(
       fc.property(name, name, (surname, givenNames) => {
         const paper = { ...letter, owner: { ...owner, surname }, beneficiary: { surname, givenNames } };
         expect(parsePaperCode(encodePaperCode(paper))).toEqual(paper);
@@ -88,11 +88,11 @@ describe('when a paper code is parsed', () => {
     );
   });
 
-  it('gives a value or a coded error for any fields', () => {
+  it('gives a value or a coded error for any fields', async () => {
     const value = fc.oneof(fc.uint8Array({ maxLength: 255 }), fc.string().map(utf8));
     const parts = fc.array(fc.record({ tag: fc.integer({ min: 8, max: 16 }), value }), { maxLength: 5 });
     const outcomes = new Set<string>();
-    fc.assert(
+    await fc.assert(
       fc.property(fc.boolean(), parts, (isLetter, more) => {
         try {
           outcomes.add(String(parseFields(...(isLetter ? [LETTER] : []), ...more).kind));
@@ -106,9 +106,9 @@ describe('when a paper code is parsed', () => {
     expect(outcomes).toEqual(new Set(['null', 'letter', 'INVITE_MALFORMED']));
   });
 
-  it('throws for any single altered character', () => {
+  it('throws for any single altered character', async () => {
     const at = fc.integer({ min: 3, max: code.length - 1 });
-    fc.assert(
+    await fc.assert(
       fc.property(at, fc.constantFrom(...'qpzry9x8b1ñ'), (place, character) => {
         fc.pre(code[place] !== character);
         expect(() => parsePaperCode(code.slice(0, place) + character + code.slice(place + 1))).toThrow(ProtocolError);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { FederationSize, type GuardianIndex, parseGuardianIndex } from './federation-size.js';
 
 const withCode = (code: string) => expect.objectContaining({ name: 'ProtocolError', code });
@@ -156,8 +156,8 @@ describe('when guesses are bounded', () => {
 });
 
 describe('properties of every size', () => {
-  it('satisfy the quorum intersection, receipt and guess-bound invariants', () => {
-    fc.assert(
+  it('satisfy the quorum intersection, receipt and guess-bound invariants', async () => {
+    await fc.assert(
       fc.property(anySize, (size) => {
         const { guardians: n, recoverThreshold: t, approvalThreshold: q } = size;
         // Two quorums share a guardian; q approvals and enough rejections cannot both come together.
@@ -179,9 +179,9 @@ describe('properties of every size', () => {
     );
   });
 
-  it('have a quorum exactly when enough distinct guardians are counted', () => {
+  it('have a quorum exactly when enough distinct guardians are counted', async () => {
     const index = fc.integer({ min: 1, max: 255 }).map((number) => parseGuardianIndex(number));
-    fc.assert(
+    await fc.assert(
       fc.property(anySize, fc.array(index, { maxLength: 80 }), (size, list: GuardianIndex[]) => {
         const distinct = new Set(list).size;
         expect(size.hasApprovalQuorum([...list, ...list])).toBe(distinct >= size.approvalThreshold);

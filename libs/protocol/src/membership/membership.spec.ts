@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { CLAIM_ID, codeOf } from '../claims/claims.fixture.js';
 import { verifySuccessorConfig } from './successor-config.js';
 import {
@@ -61,13 +61,13 @@ describe('when a membership has several configs', () => {
     expect(later.isSuperseded(signedBy(SECOND, 4))).toBe(false);
   });
 
-  it('groups statements by config, with no omissions or duplicates', () => {
+  it('groups statements by config, with no omissions or duplicates', async () => {
     const signer = fc
       .constantFrom(FIRST, SECOND, THIRD)
       .chain((each) =>
         fc.record({ by: fc.constantFrom(...each.indexes).map((index) => signedBy(each, index)), at: fc.nat() }),
       );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(signer), (signed) => {
         const groups = membership.byConfig(signed);
         expect(groups.flatMap((group) => group.signed)).toHaveLength(signed.length);
@@ -87,8 +87,8 @@ describe('when guardians were restored', () => {
   const grown = [2, 3].reduce((federation, next) => restored(federation, 1, next), restored(restored(SECOND, 4), 3, 5));
   const { instances, chain } = grown.membership;
 
-  it('gives the same generations and keys regardless of the order of instances', () => {
-    fc.assert(
+  it('gives the same generations and keys regardless of the order of instances', async () => {
+    await fc.assert(
       fc.property(fc.shuffledSubarray([...instances], { minLength: instances.length }), (order) => {
         const shuffled = new Membership({ chain, instances: order });
         for (const guardian of SECOND.config.guardians) {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { codeOf } from '../claims/claims.fixture.js';
 import { EPOCHS, FIRST, guardianStatement, restored, SECOND } from './members.fixture.js';
 import { findTerms, verifyTermsVote, type TermsVote } from './terms.js';
@@ -63,7 +63,7 @@ describe.each(EPOCHS)('when guardians change the terms in epoch $epoch', (federa
     expect(await codeOf(() => verifyTermsVote(textOf(1, 1, 'Harbour'), later))).toBe('GENERATION_SUPERSEDED');
   });
 
-  it('gives the same result regardless of order and duplicates', () => {
+  it('gives the same result regardless of order and duplicates', async () => {
     const all = indexes.flatMap((index) => [vote(index, 1, 'Harbour'), vote(index, 1, 'Quay'), vote(index, 2, 'Pier')]);
     const picks = fc
       .uniqueArray(fc.nat(all.length - 1))
@@ -72,7 +72,7 @@ describe.each(EPOCHS)('when guardians change the terms in epoch $epoch', (federa
           .shuffledSubarray([...chosen, ...chosen], { minLength: chosen.length * 2 })
           .map((order) => [chosen, order] as const),
       );
-    fc.assert(
+    await fc.assert(
       fc.property(picks, ([chosen, order]) => {
         expect(nameOf(order.map((at) => all[at]!))).toBe(nameOf(chosen.map((at) => all[at]!)));
       }),

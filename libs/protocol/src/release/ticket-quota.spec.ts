@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { LIMITS } from '../limits.js';
 import { ticketQuotaDecision } from './ticket.js';
 
@@ -15,10 +15,10 @@ describe('the ticket quota on an inheritance path without a phrase', () => {
     expect([decide(4 + MAX_TICKETS, 4, 0), decide(5 + MAX_TICKETS, 4, 0)]).toEqual(['allowed', 'ATTEMPTS_TOO_MANY']);
   });
 
-  it('never lets one claim advance the attempt counter beyond 100', () => {
+  it('never lets one claim advance the attempt counter beyond 100', async () => {
     let highest = 0;
     const greediest = Array.from({ length: 100 }, (_, at) => (at + 1) * MAX_TICKETS);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.integer({ min: 1, max: 1000 }), { maxLength: 200 }), (wanted) => {
         let [last, given] = [0, 0];
         for (const attempt of wanted) {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { CLAIM_ID, codeOf, OTHER_CLAIM_ID } from '../claims/claims.fixture.js';
 import { EPOCHS, FIRST, flipBitOf, guardianStatement, restored, SECOND } from '../membership/members.fixture.js';
 import { FederationSize, parseGuardianIndex } from '../membership/federation-size.js';
@@ -65,14 +65,14 @@ describe('decideTicket', () => {
     expect(decideTicket(state, request)).toBe(decision);
   });
 
-  it('enforces the guess limit across two versions that share it, in any interleaving', () => {
+  it('enforces the guess limit across two versions that share it, in any interleaving', async () => {
     const asks = fc.array(
       fc.record({ node: fc.nat(6), version: fc.nat(1), number: fc.integer({ min: 1, max: 5 }), name: fc.nat(2) }),
       { maxLength: 200, size: 'max' },
     );
     let runsAtLimit = 0;
     const sizes = fc.constantFrom<[number, number, number]>([3, 2, 2], [4, 3, 3], [5, 3, 3], [7, 4, 5]);
-    fc.assert(
+    await fc.assert(
       fc.property(sizes, fc.integer({ min: 1, max: 5 }), asks, ([n, t, q], limit, steps) => {
         const size = FederationSize.of(n, t, q);
         const lasts = Array.from({ length: n }, () => [0, 0] as [number, number]);
@@ -96,7 +96,7 @@ describe('decideTicket', () => {
     expect(runsAtLimit).toBeGreaterThan(0);
   });
 
-  it('never allows more than maxGuesses, in any interleaving with c < q corrupt guardians', () => {
+  it('never allows more than maxGuesses, in any interleaving with c < q corrupt guardians', async () => {
     const sizes = fc
       .constantFrom([3, 2, 2], [4, 3, 3], [5, 3, 3], [5, 3, 4], [7, 4, 5])
       .map(([n, t, q]) => FederationSize.of(n, t, q));
@@ -111,7 +111,7 @@ describe('decideTicket', () => {
       { maxLength: 200, size: 'max' },
     );
     let runsAtLimit = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(sizes, fc.nat(3), fc.integer({ min: 1, max: 3 }), asks, (size, corruptWanted, limit, steps) => {
         const corrupt = Math.min(corruptWanted, size.approvalThreshold - 1);
         const nodes = Array.from({ length: size.guardians }, () => counter({ limit }));

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { FederationSize, parseGuardianIndex } from '../membership/federation-size.js';
 import { type HistoryReport, mergeReports } from './merge-reports.js';
 
@@ -60,9 +60,9 @@ describe('when reports of a 3-of-4 federation are merged', () => {
     expect(merge(...times.map((closedAt, at) => report(at + 1, null, { closedAt }))).claim).toEqual(expected);
   });
 
-  it('gives the same times and status in any order of the reports', () => {
+  it('gives the same times and status in any order of the reports', async () => {
     const time = fc.option(fc.nat(100));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.tuple(time, time), { maxLength: 4 }), (rows) => {
         const reports = rows.map(([receivedAt, closedAt], at) => report(at + 1, receivedAt, { closedAt }));
         const [one, other] = [reports, reports.toReversed()].map((each) => {

@@ -1,6 +1,6 @@
 // @tier ci
 import { describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ballotToPromise, type BallotState } from './ballot-timeouts.js';
 
 const MINUTE = 60_000;
@@ -37,10 +37,10 @@ function* simulateMinutes(seenAt: readonly number[], lies: readonly number[]): G
 }
 
 describe('ballot timeouts', () => {
-  it('converge honest guardians on a ballot of either parity, despite late starts and liars', () => {
+  it('converge honest guardians on a ballot of either parity, despite late starts and liars', async () => {
     const late = fc.array(fc.nat({ max: 5 * HOURS }), { minLength: QUORUM, maxLength: QUORUM });
     const lies = fc.array(fc.constantFrom(0, 1, 2, 5, 1000), { minLength: 1, maxLength: 50 });
-    fc.assert(
+    await fc.assert(
       fc.property(late, lies, fc.constantFrom(0, 1), (seenAt, lying, parity) => {
         let minute = 0;
         for (const ballots of simulateMinutes(seenAt, lying)) {

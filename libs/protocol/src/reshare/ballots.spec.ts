@@ -1,6 +1,6 @@
 // @tier ci
 import { describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { isProtocolError } from '../errors.js';
 import { FederationSize, type GuardianIndex } from '../membership/federation-size.js';
 import type { StatementId } from '../statements/fields.js';
@@ -148,9 +148,9 @@ describe.each(SIZES)('ballots with %d guardians, a quorum of %d and %d liars', (
   const begin = (): Reshare => new Reshare(FederationSize.of(guardians, majority, quorum), liars);
   const steps = fc.array(step, { minLength: 25 * guardians, maxLength: 60 * guardians });
 
-  it('never decide two outcomes', () => {
+  it('never decide two outcomes', async () => {
     let decisions = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(steps, (all) => {
         const reshare = begin();
         for (const each of all) applyStep(reshare, each);
@@ -165,9 +165,9 @@ describe.each(SIZES)('ballots with %d guardians, a quorum of %d and %d liars', (
   });
 
   if (guardians - liars >= quorum)
-    it('let any q honest guardians reach a decision, or detect that it needs manual settlement', () => {
+    it('let any q honest guardians reach a decision, or detect that it needs manual settlement', async () => {
       let decisions = 0;
-      fc.assert(
+      await fc.assert(
         fc.property(steps, fc.nat(), (all, rotation) => {
           const reshare = begin();
           for (const each of all) applyStep(reshare, each);

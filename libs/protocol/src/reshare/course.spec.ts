@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { AttemptFields } from '../release/attempt.js';
 import { attempt } from '../release/attempts.fixture.js';
 import { verifyTicket, type Ticket } from '../release/ticket.js';
@@ -62,8 +62,8 @@ describe('when tickets prove how many guesses were spent', () => {
     expect(proven([...second, ticket(stayer!, moved, SECOND), ...others.slice(1)])).toBe(2);
   });
 
-  it('is not raised by any number of tickets from fewer than q guardians', () => {
-    fc.assert(
+  it('is not raised by any number of tickets from fewer than q guardians', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(fc.nat(q - 2), fc.integer({ min: 3, max: 30 }), fc.nat(3))), (lies) => {
         const honest = indexes.map((index) => ticket(index, attempt(2)));
         const lying = lies.map(([at, number, alpha]) => ticket(indexes[at]!, attempt(number, `alpha ${alpha}`)));

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { FederationSize, type GuardianIndex } from '../membership/federation-size.js';
 import type { StatementId } from '../statements/fields.js';
 import { DealtBatch } from './dealt-batch.js';
@@ -69,7 +69,7 @@ describe('when a batch is dealt', () => {
     expect(batch.select()).toBeNull();
   });
 
-  it('gives the same selection regardless of the order and repetition of events', () => {
+  it('gives the same selection regardless of the order and repetition of events', async () => {
     const pair = fc.tuple(fc.constantFrom(...indexes(1, 5)), fc.constantFrom(...indexes(3, 7)));
     const event = fc.record({ pair, kind: fc.nat(4) });
     const apply = (batch: DealtBatch, { pair: [dealer, recipient], kind }: { pair: GuardianIndex[]; kind: number }) => {
@@ -81,7 +81,7 @@ describe('when a batch is dealt', () => {
     const shuffled = fc
       .array(event, { maxLength: 60 })
       .chain((events) => fc.tuple(fc.constant(events), fc.shuffledSubarray(events, { minLength: events.length })));
-    fc.assert(
+    await fc.assert(
       fc.property(shuffled, ([events, others]) => {
         const [first, second] = [dealtBatch(indexes(1, 3)), dealtBatch(indexes(1, 3))];
         for (const each of events) apply(first, each);
@@ -91,9 +91,9 @@ describe('when a batch is dealt', () => {
     );
   });
 
-  it('finds a selection for all honest new guardians despite bad dealings and false complaints', () => {
+  it('finds a selection for all honest new guardians despite bad dealings and false complaints', async () => {
     // Honest dealers answer every complaint rightly; one honest guardian may have died on either side.
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(2 ** 10), fc.nat(2 ** 10), (claims, lies) => {
         const batch = dealtBatch(indexes(2, 4), indexes(3, 6));
         batch.addDealing(one, idOf('lie'));

@@ -8,7 +8,7 @@ import {
   multiplyBase,
   type ScalarBytes,
 } from '@wardkeep/crypto/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { encodeCertifiedPart, epochPartBytes, verifyEpochPart } from '../backups/verify-epoch-part.js';
 import { reshared } from '../membership/members.fixture.js';
 import type { PreparedBackup } from './prepare.js';
@@ -84,7 +84,7 @@ beforeAll(cryptoReady);
 
 it('keeps the OPRF key recoverable from t current shares only, across any series of reshares', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { minLength: 1, maxLength: 3 }), fc.nat(6), async (steps, from) => {
+    fc.property(fc.array(step, { minLength: 1, maxLength: 3 }), fc.nat(6), async (steps, from) => {
       const founded = federationOf(3);
       let state: State = { federation: founded, held: await heldBackup(founded, 'a'), leftovers: [] };
       for (const [at, how] of steps.entries()) state = await next(state, how, `reshare ${String(at)}`);

@@ -1,7 +1,7 @@
 // @tier ci
 import { describe, expect, it } from '@jest/globals';
 import { encodeBase64url, sha256, utf8 } from '@wardkeep/crypto/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   FIRST,
   generationKey,
@@ -142,10 +142,10 @@ describe('the record of a complete reshare', () => {
     expect(record.certificate?.votes).toHaveLength(q);
   });
 
-  it('is the same regardless of the order and repetition of statements', () => {
+  it('is the same regardless of the order and repetition of statements', async () => {
     const expected = snapshotOf(recordOf(...all));
     const order = fc.shuffledSubarray([...all], { minLength: all.length });
-    fc.assert(
+    await fc.assert(
       fc.property(order, fc.subarray([...all]), (shuffled, again) => {
         expect(snapshotOf(recordOf(...shuffled, ...again))).toEqual(expected);
       }),

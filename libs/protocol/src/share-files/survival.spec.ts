@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { FederationSize, parseGuardianIndex } from '../membership/federation-size.js';
 import { isDeletionRisky, type OldFilesFacts, planLeaving, planOldFiles } from './old-files.js';
 import { findSurvival, isMissingAt, type ReportedCopy, withoutRedundantCopies } from './survival.js';
@@ -41,11 +41,11 @@ describe('findSurvival', () => {
     expect(survivalOf([copy(500)], [copy(500)], [copy(500)])?.before).toBe(100);
   });
 
-  it('gives the same answer without redundant copies', () => {
+  it('gives the same answer without redundant copies', async () => {
     const time = fc.option(fc.nat(20), { freq: 3 });
     const copies = fc.array(fc.record({ epoch: fc.constantFrom(1, 2), at: fc.nat(20), from: time, upTo: time }));
     let shortened = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(copies, { minLength: 6, maxLength: 6 }), (all) => {
         const fewer = all.map(withoutRedundantCopies);
         expect(survivalOf(...fewer)).toEqual(survivalOf(...all));

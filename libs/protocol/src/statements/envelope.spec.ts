@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { canonicalize, encodeBase64url, signingKeyPairFromSeed, type SigningKey } from '@wardkeep/crypto/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ProtocolError, type ProtocolErrorCode } from '../errors.js';
 import { conflictKey } from './conflict.js';
 import { parseEnvelope, parseEnvelopeOf, signStatement, statementId } from './envelope.js';
@@ -81,8 +81,8 @@ describe('signStatement and verifyStatement', () => {
     expect(codeOf(() => verifyStatement(moved, 'vote', expected))).toBe('SIGNATURE_INVALID');
   });
 
-  it('reject every text with one flipped bit', () => {
-    fc.assert(
+  it('reject every text with one flipped bit', async () => {
+    await fc.assert(
       fc.property(fc.nat(signed.text.length - 1), fc.integer({ min: 0, max: 6 }), (at, bit) => {
         const altered =
           signed.text.slice(0, at) +

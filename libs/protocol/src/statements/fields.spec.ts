@@ -1,7 +1,7 @@
 // @tier ci
 import { describe, expect, it } from '@jest/globals';
 import { encodeBase64url } from '@wardkeep/crypto/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { LIMITS } from '../limits.js';
 import { base64urlOf, base64urlUpTo, lineField } from './fields.js';
 
@@ -12,8 +12,8 @@ describe('base64urlUpTo', () => {
     expect(accepts(encodeBase64url(new Uint8Array(LIMITS.payloadBytes)), LIMITS.payloadBytes)).toBe(true);
   });
 
-  it('accepts every byte string up to its bound and none above', () => {
-    fc.assert(
+  it('accepts every byte string up to its bound and none above', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 70 }), (bytes) => {
         expect(accepts(encodeBase64url(bytes), 64)).toBe(bytes.length <= 64);
       }),
@@ -24,14 +24,14 @@ describe('base64urlUpTo', () => {
     expect(accepts(text)).toBe(false);
   });
 
-  it('agrees with base64urlOf on texts of one length', () => {
+  it('agrees with base64urlOf on texts of one length', async () => {
     const unit = fc.constantFrom('A', 'B', 'Q', 'g', 'w', 'M', 'Z', '_', '-', '=');
     const sized = fc.nat(5).chain((bytes) => {
       const length = Math.ceil((bytes * 4) / 3);
       return fc.tuple(fc.constant(bytes), fc.string({ unit, minLength: length, maxLength: length }));
     });
     const verdicts = new Set<boolean>();
-    fc.assert(
+    await fc.assert(
       fc.property(sized, ([bytes, text]) => {
         expect(accepts(text)).toBe(base64urlOf(bytes).safeParse(text).success);
         verdicts.add(accepts(text));

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { calendarFile } from './calendar-file.js';
 
 const ENTRY = { title: 'Two minutes', startsAt: Date.UTC(2026, 10, 24, 13, 5), minutes: 2, description: 'Say it' };
@@ -53,14 +53,14 @@ describe('when a calendar file is written', () => {
     ]);
   });
 
-  it('lets no text add a property or lengthen a line', () => {
+  it('lets no text add a property or lengthen a line', async () => {
     const unit = fc.oneof(fc.string({ unit: 'binary' }), fc.constantFrom('\r', '\n', '\r\n ', '\\', 'END:VEVENT'));
     const texts = fc.array(unit, { maxLength: 30 }).map((units) => units.join(''));
     const names = (text: string): string[] =>
       unfolded({ title: text, description: text, link: `https://a.example/${text}` }).map(
         (line) => line.split(':')[0] ?? '',
       );
-    fc.assert(
+    await fc.assert(
       fc.property(texts, (text) => {
         expect(names(text)).toEqual(names('plain'));
         const lines = calendarFile({ ...ENTRY, title: text }).split('\r\n');

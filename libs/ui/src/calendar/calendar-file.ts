@@ -59,7 +59,7 @@ function linkLines(link: string): string[] {
   try {
     return [location, `URL:${new URL(link).href}`];
   } catch {
-    // Not a URL. `URL.canParse` cannot tell: once optimised, Node.js 20's rejects hosts with letters such as ó.
+    // Not a URL. Safari 16 has no `URL.canParse`.
     return [location];
   }
 }

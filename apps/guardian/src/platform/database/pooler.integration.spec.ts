@@ -31,7 +31,7 @@ function refusal(name: string): Buffer {
 function startPooler(port: number, passed: readonly string[]): Promise<Server> {
   const pooler = createServer((client: Socket) => {
     client.on('error', () => undefined);
-    client.once('data', (message) => {
+    client.once('data', (message: Buffer) => {
       const refused = parametersOf(message).find((name) => !passed.includes(name));
       if (refused !== undefined) {
         client.end(refusal(refused));

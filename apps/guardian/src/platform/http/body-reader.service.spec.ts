@@ -5,7 +5,7 @@ import { describe, expect, it } from '@jest/globals';
 import { utf8 } from '@wardkeep/crypto/internal';
 import { decodeFrame, encodeBodyWhole, FRAME_TYPE } from '@wardkeep/protocol/internal';
 import { mutatedBytes, outcomesOf } from '@wardkeep/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ProblemError } from '../problem/index.js';
 import { BodyReaderService } from './body-reader.service.js';
 

@@ -1,7 +1,7 @@
 // @tier ci
 import { describe, expect, it } from '@jest/globals';
 import { SecretBytes, systemRng } from '@wardkeep/crypto/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { RootKey } from './root-key.js';
 import { readSecret, sizeOf, unwrapKey, WrappedKey, wrapKey } from './wrapped-key.js';
 
@@ -25,7 +25,7 @@ describe('when a root key is split among operators', () => {
   it('unwraps with a threshold of keys in any order and among wrong ones, but not with fewer', async () => {
     const foreignKeys = (await split(2, 8)).unsealKeys;
     await fc.assert(
-      fc.asyncProperty(sizes, async ([needed, count, turn]) => {
+      fc.property(sizes, async ([needed, count, turn]) => {
         const { wrapped, unsealKeys } = await split(needed, count);
         expect(sizeOf(wrapped)).toEqual({ needed, count });
         const turned = unsealKeys.map((_, at) => unsealKeys[(at + turn) % count]!).reverse();

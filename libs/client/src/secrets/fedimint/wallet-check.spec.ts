@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import { encodeBech32m, utf8 } from '@wardkeep/crypto/internal';
 import { encodeFedimintWallet } from '@wardkeep/protocol/internal';
 import { fedimintInvite, type TestInvite } from '@wardkeep/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { compareInvites, findWalletChecks, isCheckOf } from './wallet-check.js';
 
 const ID = 'AAAAAAAAAAAAAAAAAAAAAA';
@@ -34,13 +34,13 @@ it('recognises a wallet by its mnemonic, app, number and backup', () => {
     expect(isCheckOf(check, ID, { ...wallet, ...change })).toBe(false);
 });
 
-it('finds any added invites among twelve, and notices a lost one', () => {
+it('finds any added invites among twelve, and notices a lost one', async () => {
   const all = INVITES.slice(0, 12);
   const property = fc.property(fc.shuffledSubarray(all), (held) => {
     expect(addedTo(held, all)).toEqual(all.filter((each) => !held.includes(each)));
     expect(addedTo([...held, INVITES[12]!], all)).toBeNull();
   });
-  fc.assert(property, { numRuns: 20, examples: [[[]], [all]] });
+  await fc.assert(property, { numRuns: 20, examples: [[[]], [all]] });
 });
 
 it('finds one added invite among 256, and gives up on many', () => {
@@ -94,7 +94,7 @@ describe('compareInvites', () => {
     expect(compare(held, ids.flatMap(apart))).toEqual({ added: null, loses: 'nothing' });
   });
 
-  it('reports exactly the lost federations and lower counts, for any guardians of four federations', () => {
+  it('reports exactly the lost federations and lower counts, for any guardians of four federations', async () => {
     const sets = fc.array(fc.subarray(ALL), { minLength: 4, maxLength: 4 });
     const invitesOf = (all: number[][]) =>
       all.flatMap((peers, federation) => (peers.length === 0 ? [] : of(peers, { federation })));
@@ -106,7 +106,7 @@ describe('compareInvites', () => {
       expect(loses === 'federation').toBe(fewer.some((peers) => peers.length === 0));
       seen.add(loses);
     });
-    fc.assert(property, { numRuns: 60, seed: 1 });
+    await fc.assert(property, { numRuns: 60, seed: 1 });
     expect(seen.size).toBe(3);
   });
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { DEFAULT_INHERITANCE } from '../../backups/build-policy.js';
 import { FIRST } from '../../membership/members.fixture.js';
 import type { InheritancePolicy } from '../../statements/backups.js';
@@ -105,10 +105,10 @@ describe('heirsTerms', () => {
     expect(heirsTerms([inheritancePolicyOf(1, 0, { waitingSeconds: 5 })], trial, 0).waitingSeconds).toBe(5);
   });
 
-  it('never gives a shorter wait than the latest policy received after the claim opened', () => {
+  it('never gives a shorter wait than the latest policy received after the claim opened', async () => {
     const one = fc.record({ day: fc.integer({ min: 0, max: 90 }), waiting: fc.integer({ min: 7, max: 60 }) });
     let checked = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(one, { minLength: 1, maxLength: 8 }),
         fc.integer({ min: 0, max: 120 }),

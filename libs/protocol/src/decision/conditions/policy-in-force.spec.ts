@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { EPOCHS, guardianStatement, SECOND } from '../../membership/members.fixture.js';
 import { findTerms, verifyTermsVote } from '../../membership/terms.js';
 import type { RecoveryPolicy } from '../../statements/backups.js';
@@ -73,9 +73,9 @@ describe.each(EPOCHS)('the recovery policy in force in epoch $epoch', ({ members
     expect(inForce([known(1, 0, { heirs: false }), known(2, 10, {})], 17).heirs).toBe(true);
     expect(inForce([known(1, 0, {}), known(2, 10, { heirs: false })], 9).heirs).toBe(false);
   });
-  it('is the strictest of the policies not yet superseded when the claim opened', () => {
+  it('is the strictest of the policies not yet superseded when the claim opened', async () => {
     const one = fc.record({ day: fc.integer({ min: 0, max: 20 }), delay: fc.integer({ min: 1, max: 5 }) });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(one, { maxLength: 12 }), fc.integer({ min: 0, max: 25 }), (changes, opened) => {
         const policies = changes.map(({ day, delay }, at) => known(at + 1, day, { delaySeconds: delay }));
         const counted = changes.filter(

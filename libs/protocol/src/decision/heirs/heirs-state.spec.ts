@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { CLAIM_ID, NOW, voteOf } from '../../claims/claims.fixture.js';
 import { claimState } from '../status/claim-state.js';
 import { FIRST, SECOND } from '../../membership/members.fixture.js';
@@ -162,8 +162,8 @@ describe("when guardians' statements are dishonest or reordered", () => {
     at: fc.integer({ min: 0, max: NOW }),
   });
 
-  it('releases nothing on any statements from fewer than t guardians', () => {
-    fc.assert(
+  it('releases nothing on any statements from fewer than t guardians', async () => {
+    await fc.assert(
       fc.property(fc.array(statement, { maxLength: 12 }), (statements) => {
         const votes = statements.flatMap(({ index, kind, at }) =>
           kind === 'approve'
@@ -182,9 +182,9 @@ describe("when guardians' statements are dishonest or reordered", () => {
     );
   });
 
-  it('gives the same verdict regardless of the order of votes', () => {
+  it('gives the same verdict regardless of the order of votes', async () => {
     const shuffled = fc.shuffledSubarray([...approvals], { minLength: approvals.length });
-    fc.assert(
+    await fc.assert(
       fc.property(shuffled, fc.integer({ min: 0, max: 200 }), (votes, day) => {
         const now = NOW + day * DAY;
         expect(decide({ ballots: ballotsWith(votes), now })).toBe(decide({ now }));

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { NOW } from '../../claims/claims.fixture.js';
 import { FIRST } from '../../membership/members.fixture.js';
 import { parseGuardianIndex } from '../../membership/federation-size.js';
@@ -107,9 +107,9 @@ describe("the heirs' waiting period", () => {
     expect(waitingOf(facts({ holds: [NOW + 20 * DAY, NOW] }))).toMatchObject({ until: NOW + 34 * DAY, reason: 'HELD' });
   });
 
-  it('leaves 90 days before expiry on every node, whether or not it notified the owner', () => {
+  it('leaves 90 days before expiry on every node, whether or not it notified the owner', async () => {
     const day = fc.integer({ min: 0, max: 200 });
-    fc.assert(
+    await fc.assert(
       fc.property(day, day, fc.array(day, { maxLength: 3 }), fc.boolean(), (waiting, silence, holds, hasStandIn) => {
         const terms = { ...TERMS, waitingSeconds: waiting * 86_400, silenceSeconds: silence * 86_400 };
         const common = { terms, hasStandIn, holds: holds.map((at) => NOW + at * DAY) };

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { OverriddenKey } from '../votes/veto.js';
 import { claimableVersions, type HeldVersion } from './claimable-versions.js';
 
@@ -55,8 +55,8 @@ describe('when versions of a backup are claimed', () => {
     expect(claimableVersions([], undated([['a', 0]]), NOW)).toEqual([]);
   });
 
-  it('always includes the newest, and an older one only if all newer ones are by overridden keys', () => {
-    fc.assert(
+  it('always includes the newest, and an older one only if all newer ones are by overridden keys', async () => {
+    await fc.assert(
       fc.property(versionsOf, overridesOf, (versions, overrides) => {
         const found = claimableVersions(versions, overrides, NOW);
         const isUndone = ({ madeBy }: HeldVersion) => (overrides.get(madeBy)?.effectiveAt ?? NOW + 1) <= NOW;
@@ -69,8 +69,8 @@ describe('when versions of a backup are claimed', () => {
     );
   });
 
-  it('only grows with more overrides or time, and does not depend on input order', () => {
-    fc.assert(
+  it('only grows with more overrides or time, and does not depend on input order', async () => {
+    await fc.assert(
       fc.property(versionsOf, overridesOf, fc.constantFrom(...KEYS), fc.nat(), (versions, overrides, key, later) => {
         const found = numbersOf(claimableVersions(versions, overrides, NOW));
         const withMore = new Map([...overrides, ...undated([[key, NOW]])]);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { FederationSize, parseGuardianIndex } from '../../membership/federation-size.js';
 import type { SigningKeyText } from '../../statements/fields.js';
 import { firstVersionDecision, ownerDecision, keyToOverride } from './owner-rights.js';
@@ -19,8 +19,8 @@ describe('when an owner key acts for a backup', () => {
     },
   );
 
-  it('stays rejected from the moment an override takes effect', () => {
-    fc.assert(
+  it('stays rejected from the moment an override takes effect', async () => {
+    await fc.assert(
       fc.property(fc.nat(), fc.nat(), fc.nat(), (overriddenAt, at, later) => {
         const allowedAt = (now: number) =>
           ownerDecision({ ownerKey: 'a', ownerKeyInForce: 'a', overriddenAt }, now).allowed;
@@ -43,8 +43,8 @@ describe('when a node receives its first version of a backup', () => {
     expect([codeOf('a', []), codeOf('a', [2])]).toEqual(['allowed', 'allowed']);
   });
 
-  it('gives OWNER_NOT_SHOWN for a later owner key without receipts from q distinct guardians', () => {
-    fc.assert(
+  it('gives OWNER_NOT_SHOWN for a later owner key without receipts from q distinct guardians', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.integer({ min: 1, max: 5 })), (holders) => {
         expect(codeOf('b', holders)).toBe(new Set(holders).size >= 4 ? 'allowed' : 'OWNER_NOT_SHOWN');
       }),

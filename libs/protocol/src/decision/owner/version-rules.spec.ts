@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { LIMITS } from '../../limits.js';
 import type { Verdict } from '../../verdict.js';
 import {
@@ -42,9 +42,9 @@ describe('versionDecision', () => {
     if (!verdict.allowed) expect(verdict.details).toEqual({ latestVersion: Math.max(...known) });
   });
 
-  it('allows only a higher version number, by at most LIMITS.numberJump', () => {
+  it('allows only a higher version number, by at most LIMITS.numberJump', async () => {
     const number = fc.integer({ min: 1, max: 5000 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(number, { minLength: 1 }), number, (known, version) => {
         const latest = Math.max(...known);
         expect(versionDecision(known, version).allowed).toBe(version > latest && version <= latest + JUMP);
@@ -95,8 +95,8 @@ describe('when a version is retired', () => {
 describe('when a backup is replaced or deleted', () => {
   const time = fc.integer({ min: 1, max: 400 * DAY });
 
-  it('occupies a version slot for only 7 days', () => {
-    fc.assert(
+  it('occupies a version slot for only 7 days', async () => {
+    await fc.assert(
       fc.property(time, time, (receivedAt, later) => {
         expect(occupiesVersionSlot(receivedAt, receivedAt + later)).toBe(later < 7 * DAY);
       }),
@@ -115,10 +115,10 @@ describe('when a backup is replaced or deleted', () => {
     expect([isGone(35 * DAY, 35 * DAY - 1), isGone(35 * DAY, 35 * DAY)]).toEqual([false, true]);
   });
 
-  it('applies a deletion only if there is one, and never reverses it', () => {
+  it('applies a deletion only if there is one, and never reverses it', async () => {
     const claimed = fc.option(time);
     let deletions = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(time, claimed, time, time, (deletedAt, claimedSince, now, later) => {
         expect(isDeletionEffective({ deletedAt: null, claimedSince, now }, WILL)).toBe(false);
         if (!isDeletionEffective({ deletedAt, claimedSince, now }, WILL)) return;

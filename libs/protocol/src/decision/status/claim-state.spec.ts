@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { CLAIM_ID, codeOf, keyOf, NOW, OTHER_CLAIM_ID, textOf, voteOf } from '../../claims/claims.fixture.js';
 import { LIMITS } from '../../limits.js';
 import { parseGuardianIndex } from '../../membership/federation-size.js';
@@ -146,7 +146,7 @@ describe.each(EPOCHS)('in epoch $epoch', (federation) => {
       }
     });
 
-    it('makes only transitions in the table, for any sequence of votes and vetoes', () => {
+    it('makes only transitions in the table, for any sequence of votes and vetoes', async () => {
       const events = fc.array(
         fc.record({
           guardian: fc.integer({ min: 1, max: indexes.length }),
@@ -157,7 +157,7 @@ describe.each(EPOCHS)('in epoch $epoch', (federation) => {
         { maxLength: 14 },
       );
       let moves = 0;
-      fc.assert(
+      await fc.assert(
         fc.property(events, (steps) => {
           let [status, now]: [ClaimStatus, number] = ['open', NOW];
           const votes: KnownVote[] = [];

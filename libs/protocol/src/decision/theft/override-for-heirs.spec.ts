@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { CLAIM_ID, NOW, OTHER_CLAIM_ID, voteOf } from '../../claims/claims.fixture.js';
 import { overrideOf, type Override } from '../votes/veto.js';
 import { FIRST, guardianStatement, SECOND } from '../../membership/members.fixture.js';
@@ -45,9 +45,9 @@ describe('when guardians override an owner key for heirs', () => {
     expect(sinceOf([...fewer, build()])).toBeNull();
   });
 
-  it('dates the override by the latest date in a quorum, which an extra guardian cannot delay', () => {
+  it('dates the override by the latest date in a quorum, which an extra guardian cannot delay', async () => {
     const day = fc.integer({ min: 0, max: 100 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(day, { minLength: q, maxLength: q }), day, (days, more) => {
         const dated = days.map((at, nth) => override(FIRST.indexes[nth]!, DIED + at * DAY));
         const latest = DIED + Math.max(...days) * DAY;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { canonicalize } from '@wardkeep/crypto/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   EPOCHS,
   FIRST,
@@ -148,9 +148,9 @@ describe.each(EPOCHS)('when votes are counted in epoch $epoch', (federation) => 
     expect(certificateOf([...approvals(q - 1), other])).toBeNull();
   });
 
-  it('gives the same tally regardless of order and duplicates', () => {
+  it('gives the same tally regardless of order and duplicates', async () => {
     const all = indexes.flatMap((index) => [approve(index), reject(index)]);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uniqueArray(fc.nat(all.length - 1)), fc.array(fc.nat(all.length - 1)), (chosen, extra) => {
         const votes = chosen.map((at) => all[at]!);
         const again = [...extra.filter((at) => chosen.includes(at)).map((at) => all[at]!), ...votes.toReversed()];
@@ -236,7 +236,7 @@ describe('when votes of two epochs are sorted into ballots', () => {
     expect(guardiansOf(votes, vouches, after.membership)).toEqual([[3], [3, 1]]);
   });
 
-  it('never counts a vote twice, nor in a config whose guardian did not sign it, in any order', () => {
+  it('never counts a vote twice, nor in a config whose guardian did not sign it, in any order', async () => {
     const all = [
       ...FIRST.indexes.flatMap((index) => [voteOf(index), voteOf(index, 'reject')]),
       ...SECOND.indexes.flatMap((index) => [voteOf(index, 'approve', {}, SECOND), voteOf(index, 'reject', {}, SECOND)]),
@@ -248,7 +248,7 @@ describe('when votes of two epochs are sorted into ballots', () => {
       fc.uniqueArray(fc.nat(from.length - 1)).map((at) => at.map((each) => from[each]!));
     const owner = ({ configId, index }: SignedBy) => `${configId}/${String(index)}`;
     let vouchedVotes = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(pick(all), pick(vouches), (votes, vouched) => {
         const ballots = ballotsOf(known(votes), asKnownVouches(vouched), membership);
         const again = ballotsOf(known(votes.toReversed()), asKnownVouches(vouched.toReversed()), membership);

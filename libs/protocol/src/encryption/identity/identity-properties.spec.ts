@@ -2,7 +2,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { parseCanonicalIdentity } from './canonical-identity.js';
 import { BORN, canonical, normalize } from './names.fixture.js';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 const letter = fc.constantFrom(...Array.from('abcdefghijklmnopqrstuvwxyzäöüßñçåøæþðłéêıİşğőřůœĳŋħ'));
 // Excludes titles, placeholders and markers such as née, with or without accents: the vectors cover those.
@@ -14,8 +14,8 @@ const latinWord = fc
 const latinName = fc.array(latinWord, { minLength: 1, maxLength: 5 });
 
 describe('properties of normalizeIdentity', () => {
-  it('is idempotent for both the canonical and the display form', () => {
-    fc.assert(
+  it('is idempotent for both the canonical and the display form', async () => {
+    await fc.assert(
       fc.property(latinName, latinName, (surname, given) => {
         const { canonical: once, display } = normalize(surname.join(' '), given.join('-'));
         const [, words = ''] = once.split('|');
@@ -30,7 +30,7 @@ describe('properties of normalizeIdentity', () => {
     );
   });
 
-  it('does not depend on word order, or on the split between surname and given names', () => {
+  it('does not depend on word order, or on the split between surname and given names', async () => {
     const shuffled = latinName.chain((words) =>
       fc.tuple(
         fc.constant(words),
@@ -38,7 +38,7 @@ describe('properties of normalizeIdentity', () => {
         fc.nat({ max: words.length }),
       ),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(shuffled, ([words, others, cut]) => {
         const moved = canonical(others.slice(0, cut).join(' '), others.slice(cut).join(' '));
         expect(moved).toBe(canonical(words.join(' '), ''));
@@ -46,8 +46,8 @@ describe('properties of normalizeIdentity', () => {
     );
   });
 
-  it('does not depend on case, composition or kind of separator', () => {
-    fc.assert(
+  it('does not depend on case, composition or kind of separator', async () => {
+    await fc.assert(
       fc.property(latinName, fc.constantFrom(' ', '-', '<', ', ', '\u00A0', ' – '), (words, separator) => {
         const plain = canonical(words.join(' '), '');
         expect(canonical(words.join(separator).toUpperCase(), '')).toBe(plain);
@@ -56,7 +56,7 @@ describe('properties of normalizeIdentity', () => {
     );
   });
 
-  it('does not depend on titles, or on a name at birth', () => {
+  it('does not depend on titles, or on a name at birth', async () => {
     const title = fc.constantFrom('Dr.', 'Prof.', 'Mag.', 'Dipl.-Ing.', 'Sir');
     const suffix = fc.constantFrom(
       'Jr.',
@@ -69,7 +69,7 @@ describe('properties of normalizeIdentity', () => {
       'geb. Schmidt',
       'e/v Jansen',
     );
-    fc.assert(
+    await fc.assert(
       fc.property(latinName, latinName, title, suffix, (surname, given, before, after) => {
         const plain = canonical(surname.join(' '), given.join(' '));
         expect(canonical(`${surname.join(' ')} ${after}`, `${before} ${given.join(' ')}`)).toBe(plain);
@@ -77,11 +77,11 @@ describe('properties of normalizeIdentity', () => {
     );
   });
 
-  it('returns a canonical identity or throws a coded error for any text', () => {
+  it('returns a canonical identity or throws a coded error for any text', async () => {
     // Arbitrary code points alone are nearly always rejected, so half of the texts are printable ASCII.
     const text = fc.oneof(fc.string({ unit: 'binary', maxLength: 30 }), fc.string({ maxLength: 6 }));
     let accepted = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(text, text, (surname, given) => {
         let identity;
         try {

@@ -3,7 +3,7 @@ import { describe, expect, it } from '@jest/globals';
 import { assessMemorable, MEMORABLE_LEVEL_BITS } from './assess-memorable.js';
 import { COMMON_CHOICES, COMMON_PHRASES, COMMON_WORDS } from './estimate-bits.js';
 import { normalizeMemorableText } from './normalize-memorable.js';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 const owner = { surname: 'Müller-Eriksson', givenNames: 'Anna Maria', dateOfBirth: '1974-08-12' };
 
@@ -78,9 +78,9 @@ describe('when the memorable information follows no common pattern', () => {
     expect(assessMemorable(typed, owner).level).toBe(level);
   });
 
-  it('never estimates fewer bits when words are added', () => {
+  it('never estimates fewer bits when words are added', async () => {
     const word = fc.constantFrom('kettle', 'orbit', 'velvet', 'thunder', 'purple', 'candle');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uniqueArray(word, { minLength: 1 }), fc.uniqueArray(word, { minLength: 1 }), (some, others) => {
         const all = [...new Set([...some, ...others])];
         expect(assessMemorable(all.join(' ')).bits).toBeGreaterThanOrEqual(assessMemorable(some.join(' ')).bits);
@@ -90,12 +90,12 @@ describe('when the memorable information follows no common pattern', () => {
 });
 
 describe('the assessment of any text', () => {
-  it('has a finite, non-negative bit count that is consistent with its level', () => {
+  it('has a finite, non-negative bit count that is consistent with its level', async () => {
     const text = fc
       .string({ unit: 'grapheme', maxLength: 60 })
       .filter((typed) => /(?!\p{Default_Ignorable_Code_Point})[\p{L}\p{N}]/u.test(typed));
     const levels = new Set<string>();
-    fc.assert(
+    await fc.assert(
       fc.property(text, (typed) => {
         fc.pre(!/[\p{Cc}\p{Cn}]/u.test(typed));
         const { bits, level } = assessMemorable(typed, owner);

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from '@jest/globals';
 import { encodeHex } from '@wardkeep/crypto/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   MEMORABLE_MAXIMUM_BYTES,
   normalizeMemorable,
@@ -205,8 +205,8 @@ describe('properties of normalizeMemorableText', () => {
     .string({ unit: 'grapheme', minLength: 1, maxLength: 40 })
     .filter((typed) => !/\p{Cc}/u.test(typed) && /(?!\p{Default_Ignorable_Code_Point})[\p{L}\p{N}]/u.test(typed));
 
-  it('is idempotent', () => {
-    fc.assert(
+  it('is idempotent', async () => {
+    await fc.assert(
       fc.property(text, (typed) => {
         const once = normalizeMemorableText(typed);
         expect(normalizeMemorableText(once)).toBe(once);
@@ -215,8 +215,8 @@ describe('properties of normalizeMemorableText', () => {
     );
   });
 
-  it('does not depend on composition or white space', () => {
-    fc.assert(
+  it('does not depend on composition or white space', async () => {
+    await fc.assert(
       fc.property(text, (typed) => {
         const once = normalizeMemorableText(typed);
         expect(normalizeMemorableText(typed.normalize('NFD'))).toBe(once);
@@ -225,10 +225,10 @@ describe('properties of normalizeMemorableText', () => {
     );
   });
 
-  it('does not depend on the case of letters that have both', () => {
+  it('does not depend on the case of letters that have both', async () => {
     const letter = fc.constantFrom(...Array.from('abcdefghijklmnopqrstuvwxyzäöüßñçåøæþðłéбгдђżșğ αβγδέϊος'));
     const word = fc.string({ unit: letter, minLength: 1, maxLength: 20 }).filter((typed) => typed.trim() !== '');
-    fc.assert(
+    await fc.assert(
       fc.property(word, (typed) => {
         expect(normalizeMemorableText(typed.toUpperCase())).toBe(normalizeMemorableText(typed));
       }),
@@ -293,17 +293,20 @@ describe('when a keyboard substitutes characters', () => {
     .string({ unit: fc.constantFrom(...Array.from('abciısz019 \'"-.,!?;:éüñßσςاकي私')), minLength: 1, maxLength: 40 })
     .filter((text) => /(?!\p{Default_Ignorable_Code_Point})[\p{L}\p{N}]/u.test(text));
 
-  it.each(substitutions)('is unaffected by a keyboard that %s, alone or after another substitution', (_, change) => {
-    fc.assert(
-      fc.property(typed, fc.constantFrom(...substitutions), (text, [, other]) => {
-        const once = normalizeMemorableText(text);
-        expect(normalizeMemorableText(change(text))).toBe(once);
-        expect(normalizeMemorableText(change(other(text)))).toBe(once);
-        expect(normalizeMemorableText(change(once))).toBe(once);
-      }),
-      { numRuns: 500 },
-    );
-  });
+  it.each(substitutions)(
+    'is unaffected by a keyboard that %s, alone or after another substitution',
+    async (_, change) => {
+      await fc.assert(
+        fc.property(typed, fc.constantFrom(...substitutions), (text, [, other]) => {
+          const once = normalizeMemorableText(text);
+          expect(normalizeMemorableText(change(text))).toBe(once);
+          expect(normalizeMemorableText(change(other(text)))).toBe(once);
+          expect(normalizeMemorableText(change(once))).toBe(once);
+        }),
+        { numRuns: 500 },
+      );
+    },
+  );
 });
 
 describe('requireDistinctMemorables', () => {

@@ -1,7 +1,7 @@
 import { deflateRawSync } from 'node:zlib';
 import { describe, expect, it } from '@jest/globals';
 import { sealAead, sha256, splitShards, systemRng } from '@wardkeep/crypto/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { writeLine } from './kit-line.js';
 import { KitError } from './paper-kit.js';
 import { openKit, readKitLines, type KitRead } from './read-kit.js';
@@ -36,18 +36,17 @@ describe('when sheets are forged with correct checksums', () => {
     await expect(openKit(await sheetsAround(bomb))).rejects.toMatchObject(NOT_A_SHEET);
   });
 
-  it('accepts only a valid threshold, sheet count and sheet number', () => {
-    const outcomes = fc
-      .sample(fc.tuple(fc.nat(18), fc.nat(18), fc.nat(18)), { seed: 1, numRuns: 200 })
-      .map((numbers) => {
-        const [needed, count, sheet] = numbers;
-        const head = Uint8Array.of(...encodeSetParameters(needed, count, 64), sheet, ...new Uint8Array(10));
-        const isPossible = needed >= 2 && needed <= count && count <= 16 && sheet >= 1 && sheet <= count;
-        const read = () => readKitLines(null, writeLine({ line: 1 }, head));
-        if (isPossible) expect(read().wrongLine).toBe(2);
-        else expect(read).toThrow(KitError);
-        return isPossible;
-      });
+  it('accepts only a valid threshold, sheet count and sheet number', async () => {
+    const samples = await fc.sample(fc.tuple(fc.nat(18), fc.nat(18), fc.nat(18)), { seed: 1, numRuns: 200 });
+    const outcomes = samples.map((numbers) => {
+      const [needed, count, sheet] = numbers;
+      const head = Uint8Array.of(...encodeSetParameters(needed, count, 64), sheet, ...new Uint8Array(10));
+      const isPossible = needed >= 2 && needed <= count && count <= 16 && sheet >= 1 && sheet <= count;
+      const read = () => readKitLines(null, writeLine({ line: 1 }, head));
+      if (isPossible) expect(read().wrongLine).toBe(2);
+      else expect(read).toThrow(KitError);
+      return isPossible;
+    });
     expect(new Set(outcomes).size).toBe(2);
   });
 });

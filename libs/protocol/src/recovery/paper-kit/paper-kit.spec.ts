@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { systemRng, utf8 } from '@wardkeep/crypto/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { encodePaperKit, KitError, parsePaperKit } from './paper-kit.js';
 import { linesOnSheet, missingLine, openKit, readKitCode, readKitLines, type KitRead } from './read-kit.js';
 import { MAX_SHEETS, OWN_LINES, splitKit, type KitSheet } from './split-kit.js';
@@ -40,7 +40,7 @@ const splits = fc
 
 describe('when a kit is split', () => {
   it('is recovered byte for byte from any threshold of sheets, and not from fewer', async () => {
-    const holds = fc.asyncProperty(splits, async ({ kit, count, needed, enough, tooFew }) => {
+    const holds = fc.property(splits, async ({ kit, count, needed, enough, tooFew }) => {
       const sheets = await splitKit(kit, needed, count, systemRng);
       const pick = (places: readonly number[]) => places.map((at) => sheets[at]!);
       expect(await openKit(scanned(pick(enough)))).toEqual({ kit: new Uint8Array(kit), altered: [] });
@@ -51,7 +51,7 @@ describe('when a kit is split', () => {
   });
 
   it('rejects a sheet from another split of the same kit, and names that sheet', async () => {
-    const holds = fc.asyncProperty(splits, async ({ kit, count, needed, enough }) => {
+    const holds = fc.property(splits, async ({ kit, count, needed, enough }) => {
       const [sheets, others] = [
         await splitKit(kit, needed, count, systemRng),
         await splitKit(kit, needed, count, systemRng),
@@ -108,7 +108,7 @@ describe('when sheets are typed', () => {
     expect(readKitLines(null, lines.join('\n\n'))).toMatchObject({ wrongLine: null, sheet: 1 });
   });
 
-  it('reports the line with a wrong character, and keeps the lines before it', () => {
+  it('reports the line with a wrong character, and keeps the lines before it', async () => {
     const place = fc.record({
       line: fc.nat(),
       at: fc.nat(),
@@ -124,7 +124,7 @@ describe('when sheets are typed', () => {
       expect(wrongLine).toBe(row + 1);
       expect(read?.common.size ?? 0).toBe(Math.max(0, row - OWN_LINES));
     });
-    fc.assert(holds);
+    await fc.assert(holds);
   });
 
   it.each([
