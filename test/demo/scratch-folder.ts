@@ -44,17 +44,9 @@ export function makeScratch(name: string, choice: { readonly folder?: string; re
   return { folder, clean, atEnd: (work) => works.push(work), untilStopped };
 }
 
-/**
- * A write that was under way, such as a node's last log line, can create a file during the removal. `maxRetries` does not help,
- * unless Node.js lists the folder again.
- */
-export function removeFolder(folder: string, passes = REMOVAL_PASSES): void {
-  try {
-    rmSync(folder, { recursive: true, force: true });
-  } catch (error) {
-    if (passes === 1 || (error as NodeJS.ErrnoException).code !== 'ENOTEMPTY') throw error;
-    removeFolder(folder, passes - 1);
-  }
+/** A write that was under way, such as a node's last log line, can create a file during the removal. */
+export function removeFolder(folder: string): void {
+  rmSync(folder, { recursive: true, force: true, maxRetries: REMOVAL_PASSES, retryDelay: 1 });
 }
 
 /**

@@ -28,7 +28,7 @@ function violationsIn(source: string, imports: Record<string, string>): string[]
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(path, `import type { T } from '${imported}.js';\nexport type U = T;\n`);
   }
-  const program = join(ROOT, 'node_modules/dependency-cruiser/bin/dependency-cruise.mjs');
+  const program = join(ROOT, 'node_modules/dependency-cruiser/bin/dependency-cruiser.mjs');
   const config = join(ROOT, 'test/repository/dependency-cruiser.mjs');
   const { stdout } = spawnSync(process.execPath, [program, '--config', config, '--output-type', 'json', source], {
     cwd: folder,
