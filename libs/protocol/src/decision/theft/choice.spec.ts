@@ -108,6 +108,15 @@ describe('if she dies before she chooses', () => {
     expect(withPermission(story, 'gina', 'cara')).toEqual(SERVED);
   });
 
+  it('they also stand if a second thief has built on them', () => {
+    const story = report(carried().change('a', naming('gina')).wait(35)).story.wait(1);
+    const stolenAt = story.now;
+    story.wait(1).change('a', naming('gina', 'thief'));
+    const claim = heir(story, 'gina').override('phone', day(20)).override('new', stolenAt);
+    story.wait(90);
+    expect(claim.settle().warn().outlook().a1).toEqual(expect.any(Number));
+  });
+
   it('a copy stays if she had no conditions for its path before', () => {
     const story = divorced(() => ({ recovery: { heirs: false } })).renew('a', willFor('thief'));
     report(story.wait(39).recover('a', 'new').renew('a', willFor('thief')).wait(35));

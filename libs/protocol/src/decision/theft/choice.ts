@@ -81,7 +81,7 @@ function repeatsChange(act: PolicyAct, covered: PolicyAct, hers: PolicyAct | und
 
 /**
  * Her newest policy, if she made it from the thief's conditions and has not chosen since the report. It mixes her will with his,
- * so it must go on stopping heirs once a permission has voided his own policy.
+ * so it must go on stopping heirs once a permission has voided his own policy. One that he made from hers afterwards proves nothing.
  */
 export function mixedPolicies(item: SeenItem, unsettled: readonly PolicyAct[]): PolicyAct[] {
   const [first] = unsettled;
@@ -90,6 +90,6 @@ export function mixedPolicies(item: SeenItem, unsettled: readonly PolicyAct[]): 
   return policiesInEffect(item)
     .filter((act) => !isCovered(item, act) && !copies.has(act.id))
     .slice(-1)
-    .filter((act) => unsettled.some((each) => repeatsChange(act, each, hers)))
+    .filter((act) => unsettled.some((each) => each.body.number < act.body.number && repeatsChange(act, each, hers)))
     .filter((act) => !choicesAfter(item, first).includes(act));
 }
