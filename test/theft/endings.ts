@@ -131,7 +131,7 @@ async function heirsInherit(history: History, isSettled: boolean): Promise<void>
   const opened = await follow(history, [...claims.values()]);
   // A second key can be overridden on a renamed item only once the first override has given it her name back.
   for (const claim of truth.stolenAt.size > 1 && !isSettled ? claims.values() : []) {
-    if (!(await world.isLive(claim)) || (await world.tasks(claim)).every(({ kind }) => kind !== 'dispute')) continue;
+    if (!(await world.isLive(claim)) || (await world.tasks(claim)).length === 0) continue;
     await overrideAll(claim);
     opened.get(claim)!.push(...(await follow(history, [claim])).get(claim)!);
   }

@@ -47,8 +47,15 @@ export function excuseStop(truth: Truth, heir: Person, item: string): Risk | nul
     !truth.lastVersion(item).isWill || act.key === key || act.version !== undefined;
   const isNamedAfter = (theft: Act): boolean =>
     truth.actsOn(item).some((act) => act.by === 'Ada' && act.at > theft.at && namesHim(act) && replaces(act, theft));
+  // With a second key he can repeat what a report has voided, which guardians cannot tell from her building on it.
+  const repeatsReported = (act: Act): boolean =>
+    peopleOf(act.heir ?? null).includes('Thief') &&
+    truth.actsOn(item).some((each) => each.by === 'Thief' && truth.reportsCovering(each).length > 0);
   const shutsHimOut = (act: Act): boolean =>
-    act.version !== undefined || act.isDeletion === true || !(namesHim(act) || isNamedAfter(act));
+    act.version !== undefined ||
+    act.isDeletion === true ||
+    repeatsReported(act) ||
+    !(namesHim(act) || isNamedAfter(act));
   const names = [truth.lastVersion(item).name];
   const unknown = riskOfUnknown(truth, truth.unknownThefts(item, names).filter(shutsHimOut), names);
   if (unknown !== null) return unknown;

@@ -37,6 +37,9 @@ const STORIES = [
   'he steals her phone; he names himself in her will; she takes over her will; she answers her new phone’s questions',
   'he steals her phone; he adds himself; she dies; he replaces her wallet and keeps Cara',
   'she has left her wallet to her relative, but years later; he steals her phone; he names himself; she adds a granddaughter',
+  'he steals her phone; he names himself; she recovers; she reports and forgets her former name; he steals her phone; he adds himself',
+  'he steals her phone; he names himself; she recovers; she names Dina; she reports and forgets her former name; she dies; he steals her phone; he adds himself',
+  'he steals her phone; he recovers her wallet under his own name; she reports too early a date; she recovers without renewing; she dies; he steals her phone; he deletes her wallet',
 ];
 
 it.each(STORIES)('keeps the six properties when %s', (events) => {
