@@ -3,8 +3,7 @@
 use crate::{BoxError, Error, ErrorCode, Secret, async_trait, client::current_runtime};
 use chacha20poly1305::XChaCha20Poly1305;
 use chacha20poly1305::aead::{Aead, KeyInit, Payload};
-use fs4::fs_std::FileExt;
-use std::fs::{self, DirBuilder, File};
+use std::fs::{self, DirBuilder, File, TryLockError};
 use std::io::{self, ErrorKind, Write};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -82,9 +81,10 @@ impl Folder {
         let path = std::path::absolute(path)?;
         create_folder(&path)?;
         let lock = create_file(&path.join(LOCK_FILE))?;
-        if !lock.try_lock_exclusive()? {
-            return Err(Error::new(ErrorCode::StateBusy, "another client is using the folder").into());
-        }
+        lock.try_lock().map_err(|error| match error {
+            TryLockError::WouldBlock => Error::new(ErrorCode::StateBusy, "another client is using the folder").into(),
+            TryLockError::Error(error) => BoxError::from(error),
+        })?;
         let folder = Self { path, cipher, _lock: lock };
         // A store with a wrong key must never get to save.
         folder.read()?;
