@@ -10,7 +10,8 @@ use fips203::ml_kem_768::{CipherText, DecapsKey, EncapsKey, KG};
 use fips203::traits::{Decaps, Encaps, KeyGen, SerDes};
 use rquickjs::{Ctx, Exception, Object, Result, prelude::Func};
 use sha2::{Digest, Sha256, Sha512};
-use sha3::{Sha3_256, Shake256, digest::ExtendableOutput};
+use sha3::Sha3_256;
+use shake::{ExtendableOutput, Shake256};
 use zeroize::Zeroize;
 
 type Unary = fn(Bytes) -> Result<Bytes>;
