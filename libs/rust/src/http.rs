@@ -1,7 +1,9 @@
 //! How requests reach the guardians.
 
 use crate::{BoxError, Error, ErrorCode, SecretBytes, async_trait};
+use reqwest::{Certificate, redirect::Policy};
 use std::collections::HashMap;
+use webpki_root_certs::TLS_SERVER_ROOT_CERTS;
 
 /// Sends requests to guardians. Implement it for Tor, or for other root certificates.
 #[async_trait]
@@ -49,8 +51,11 @@ impl RustlsHttp {
     ///
     /// [`ErrorCode::HttpFailed`] if TLS cannot be set up.
     pub fn new() -> Result<Self, Error> {
-        let builder = reqwest::Client::builder().use_rustls_tls().redirect(reqwest::redirect::Policy::none());
-        builder.build().map(Self).map_err(|error| Error::wrap(ErrorCode::HttpFailed, error))
+        let builder = reqwest::Client::builder().tls_backend_rustls().redirect(Policy::none());
+        // By default, reqwest asks the platform's verifier, which an Android app would first have to set up.
+        let roots: Result<Vec<_>, _> = TLS_SERVER_ROOT_CERTS.iter().map(|root| Certificate::from_der(root)).collect();
+        let client = roots.and_then(|roots| builder.tls_certs_only(roots).build());
+        client.map(Self).map_err(|error| Error::wrap(ErrorCode::HttpFailed, error))
     }
 }
 

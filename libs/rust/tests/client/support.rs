@@ -85,7 +85,9 @@ pub async fn scripted(store: impl Store, functions: &str) -> Result<Client, Erro
 /// Has the Jest spec do something.
 pub async fn ask(action: &str, input: Value) -> Value {
     let url = std::env::var("WARDKEEP_TEST_CONTROL").expect("run `npm run test:e2e -- rust/crate`");
-    let response = reqwest::Client::new().post(format!("{url}/{action}")).body(input.to_string()).send().await.unwrap();
+    // The default client fails on a machine without root certificates.
+    let client = reqwest::Client::builder().tls_certs_only([]).build().unwrap();
+    let response = client.post(format!("{url}/{action}")).body(input.to_string()).send().await.unwrap();
     let (status, text) = (response.status(), response.text().await.unwrap());
     assert!(status.is_success(), "{action}: {text}");
     serde_json::from_str(&text).unwrap()
