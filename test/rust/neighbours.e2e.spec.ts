@@ -12,6 +12,7 @@ jest.setTimeout(BUILD_MS);
 /** Cargo allows one version of each `0.x` in a program, so another generation of a library can move a shared dependency. */
 const NEIGHBOURS: Record<string, Record<string, string>> = {
   'ml-kem 0.2': { 'ml-kem': '0.2' },
+  "Fedimint 0.13's pre-release of ed25519-dalek": { 'ml-kem': '0.2', 'ed25519-dalek': '=3.0.0-rc.0' },
   'ml-kem 0.3 and its generation of libraries': {
     'ml-kem': '0.3',
     argon2: '0.6',
