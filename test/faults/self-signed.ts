@@ -26,10 +26,7 @@ const oid = (hex: string): Buffer => Buffer.from(hex, 'hex');
 const time = (ms: number): Buffer => der(TAG.time, Buffer.from(new Date(ms).toISOString().replace(/[-:T]|\.\d+/g, '')));
 
 /** The subject and issuer of every certificate, in DER without the outer sequence. */
-export const SUBJECT = der(
-  TAG.set,
-  sequence(oid(OID.commonName), der(TAG.text, Buffer.from('loopback of a wardkeep test'))),
-);
+const SUBJECT = der(TAG.set, sequence(oid(OID.commonName), der(TAG.text, Buffer.from('loopback of a wardkeep test'))));
 
 /**
  * Makes a certificate for loopback (RFC 5280, P-256), as an operator would with a tool, and writes it and its key as PEM.
