@@ -37,7 +37,6 @@ describe('when a device crashes at each step of an enrolment', () => {
 
   beforeAll(async () => {
     federation = await RunningFederation.found({ inProcess: true, guardians: 3 });
-    await claimAgain();
   }, 300_000);
   afterAll(() => federation?.close());
 
@@ -129,6 +128,7 @@ describe('when a device crashes at each step of an enrolment', () => {
         joinAndEnrol(context, federation.plainInvite(), secretOf(old), identity, memorable),
       );
       if (older === null) throw new Error('nothing is enrolled');
+      await claimAgain();
       await untilReady(older.backupId);
       // The recoveries that test her backup are her own.
       await runUntilCrash(await CrashingDevice.start(folder), async (context) => {
