@@ -32,6 +32,15 @@ describe('a backup that was renewed on days 1 and 2', () => {
     expect([daysOf(claim), toldTo(claim)]).toEqual([days, told]);
   });
 
+  it('is renamed anew by the first renewal after a version with the claimed name was recovered', () => {
+    const story = renewed().recover('a', 'new');
+    Object.assign(story.item('a').takeOvers[0]!, { manifestId: 'a1' });
+    expect(daysOf(naming(story.claim(), 'a1'))).toEqual([1]);
+    story.wait(1).renew('a').wait(1).renew('a');
+    expect(daysOf(naming(story.claim(), 'a1'))).toEqual([4]);
+    expect(daysOf(naming(story.claim(), 'a2'))).toEqual([2]);
+  });
+
   it('is not renamed if its current version is only missing or damaged here', () => {
     expect(toldTo(naming(renewed().erase('a3').claim(), 'a1', 'a2'))).toEqual(['a damaged']);
     const claim = renewed().claim();
