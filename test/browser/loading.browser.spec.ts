@@ -19,6 +19,7 @@ import {
   Person,
   signIn,
   SIZES,
+  typeMemorable,
   typeNote,
 } from './harness/index.js';
 import { copyWithOldWorker, removeNewerApis } from './harness/old-browsers.js';
@@ -185,6 +186,21 @@ describe('when a file fails to load and the signal returns', () => {
     await expect(page.getByText(/rough/i)).toBeVisible();
     await restoreStrength();
     await page.getByText(/rough/i).waitFor({ state: 'detached' });
+  });
+
+  it('a mistyped Spanish seed is not saved, neither before its word list arrives nor after', async () => {
+    const person = await newPerson();
+    const restore = await cut(person, 'optional-words');
+    const page = await person.open(`${portal}/#/protect`);
+    await enterInvite(page, invite, { ...IDENTITY, givenNames: 'Inés' });
+    await page.getByLabel('Wallet seed', { exact: true }).fill('ábaco '.repeat(12));
+    await page.getByRole('button', { name: 'Continue anyway' }).click();
+    await typeMemorable(page, MEMORABLE);
+    await page.getByRole('button', { name: 'Protect it now' }).click();
+    await expect(page.getByText('Your seed could not be checked')).toBeVisible();
+    await restore();
+    await page.getByRole('button', { name: 'Protect it now' }).click();
+    await expect(page.getByText('This secret is broken')).toBeVisible();
   });
 
   it('the admin app shows the page that was waiting', async () => {

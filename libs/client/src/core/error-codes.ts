@@ -86,6 +86,8 @@ export const CLIENT_ERROR_CODES = [
   'INPUT_INVALID',
   /** A new secret is provably broken as its kind: its checksum fails, or it is blank or only a shortcut. */
   'SECRET_BROKEN',
+  /** The word lists that check a new seed could not be fetched, so nothing was saved. Repeat the call. */
+  'SECRET_UNCHECKED',
   // Vultisig vault shares.
   /** The file is not a valid Vultisig vault share. */
   'VAULT_SHARE_DAMAGED',

@@ -69,6 +69,7 @@ const MAX_ATTEMPTS = 3;
  * @throws RefusedError OWNER_KEY_OVERRIDDEN if the device's key is reported stolen; nothing stays stored. See `mayMakeNewKey`
  * @throws InputError NOT_JOINED, INPUT_INVALID, VAULT_SHARE_DAMAGED, VAULT_PASSWORD_WRONG, VAULT_SHARES_TOGETHER
  * @throws InputError SECRET_BROKEN if a checksum fails, or a file is blank or a shortcut. The kind `note` takes any text
+ * @throws InputError SECRET_UNCHECKED if a page cannot fetch the word lists for a seed
  * @throws ProtocolError as `normalizeIdentity`, `requireWholeName` and `sealBackup`
  */
 export async function enrol(context: ClientContext, request: EnrolRequest): Promise<EnrolmentResult> {

@@ -16,6 +16,17 @@ const SPANISH = 'ligero vista talar yogur venta queso yacer trozo ligero vista t
 const find = (kind: string, text: string, fileName?: string) => findBreakage({ kind, bytes: utf8(text), fileName });
 
 describe('findBreakage', () => {
+  it('passes no seed whose word lists cannot be fetched, but any note', async () => {
+    const cause = new TypeError('file could not be loaded');
+    const offline = () => Promise.reject(cause);
+    const bytes = utf8(SPANISH.replace('zafiro', 'yogur'));
+    await expect(findBreakage({ kind: 'seed', bytes }, offline)).rejects.toMatchObject({
+      code: 'SECRET_UNCHECKED',
+      cause,
+    });
+    expect(await findBreakage({ kind: 'note', bytes }, offline)).toBeNull();
+  });
+
   it.each([
     ['a wrong word', 'bip39', WRONG, 'wrong-word'],
     ['a wrong word under a label', 'seed', `Seed: ${WRONG}\r\n`, 'wrong-word'],

@@ -1,6 +1,7 @@
 /** Finds what is provably broken as its kind, and so is refused. Every doubt is only a warning of `checkSecret`. */
 import { isElectrumSeed, isTonSeed } from '@wardkeep/crypto/internal';
 import { FEDIMINT_WALLET_KIND, findFedimintWallet } from '@wardkeep/protocol/internal';
+import { InputError } from '../core/errors.js';
 import { isBlank, isShortcut } from './check-file.js';
 import { readableText, skimSecret, WALLET_APP_KIND, type SecretToCheck } from './check-secret.js';
 import { findInText, FORMATS, loadListsFor } from './check-text.js';
@@ -51,8 +52,12 @@ export function findBrokenText(text: string, kind: string, lists: readonly WordL
   return isBroken && readSeedText(text, lists).seed.status !== 'unclear-order' ? 'wrong-word' : null;
 }
 
-/** Why a secret could never serve as its kind; null if it might. */
-export async function findBreakage(secret: SecretToCheck): Promise<Breakage | null> {
+/**
+ * Why a secret could never serve as its kind; null if it might.
+ *
+ * @throws InputError SECRET_UNCHECKED if a page cannot fetch the word lists that the secret needs
+ */
+export async function findBreakage(secret: SecretToCheck, loadLists = loadListsFor): Promise<Breakage | null> {
   const { kind, bytes } = secret;
   if (FREE_KINDS.includes(kind)) return null;
   const skimmed = skimSecret(bytes);
@@ -60,9 +65,10 @@ export async function findBreakage(secret: SecretToCheck): Promise<Breakage | nu
   if (isShortcut(secret, skimmed)) return 'link-file';
   if (!SEED_KINDS.includes(kind) || findFedimintWallet(bytes) !== null) return null;
   const text = readableText(skimmed);
-  // A page that cannot fetch the word lists cannot prove anything.
-  const lists = await loadListsFor(text.replaceAll('\0', '')).catch(() => null);
-  return lists === null ? null : findBrokenText(text, kind, lists);
+  const lists = await loadLists(text.replaceAll('\0', '')).catch((cause: unknown) => {
+    throw new InputError('SECRET_UNCHECKED', 'the word lists that check this seed could not be loaded', { cause });
+  });
+  return findBrokenText(text, kind, lists);
 }
 
 /** Whether a file holds a broken seed or key and nothing else, so that it is no document that merely quotes one. */

@@ -49,7 +49,7 @@ export async function checkSecret(secret: SecretToCheck): Promise<SecretWarning[
 
 /**
  * The standard form of one valid seed or private key with nothing around it. Null for any other text, which may be
- * guessable. Also null if a page cannot fetch the word lists: that must not stop an enrolment or a recovery.
+ * guessable. Also null if a page cannot fetch the word lists: that must not stop a recovery.
  */
 export async function canonicalSecret(text: string): Promise<string | null> {
   if (text.length < SHORTEST_SEED) return null;

@@ -231,6 +231,7 @@ crate::error::error_codes! {
     ScriptNotSupported = "SCRIPT_NOT_SUPPORTED": "A name mixes scripts or has no transliteration. Enter the passport's Latin line.",
     Sealed = "SEALED": "The node is sealed: its operators must unseal it.",
     SecretBroken = "SECRET_BROKEN": "A new secret is provably broken as its kind: its checksum fails, or it is blank or only a shortcut.",
+    SecretUnchecked = "SECRET_UNCHECKED": "The word lists that check a new seed could not be fetched, so nothing was saved. Repeat the call.",
     ShardDigestMismatch = "SHARD_DIGEST_MISMATCH": "A shard does not match its digest in the epoch part.",
     ShardsInvalid = "SHARDS_INVALID": "Shamir parameters or shards are invalid.",
     ShardsMismatch = "SHARDS_MISMATCH": "The shards do not combine to the manifest's encrypted key.",

@@ -12,7 +12,7 @@ const REASONS: Readonly<Record<Breakage, string>> = {
   'link-file': 'is a shortcut, not the document: download or export the document',
 };
 
-/** @throws InputError SECRET_BROKEN, which never quotes the secret */
+/** @throws InputError SECRET_BROKEN, which never quotes the secret; SECRET_UNCHECKED */
 export async function requireSoundSecrets(secrets: readonly SecretToEnrol[]): Promise<void> {
   for (const { label, kind, bytes, fileName } of secrets) {
     const breakage = await findBreakage({ kind, bytes: bytes.reveal(), fileName });
@@ -46,7 +46,7 @@ export function requireSoundChanges(
 /**
  * Checks the contents of a new backup.
  *
- * @throws InputError SECRET_BROKEN
+ * @throws InputError as {@link requireSoundSecrets}
  * @throws ProtocolError as `requireWholeName`
  */
 export async function requireSoundBackup(request: {
