@@ -28,8 +28,19 @@ export function parseNewSecretFile(bytes: Uint8Array, what: string): string {
   );
 }
 
-/** A question mark or U+FFFD in place of a letter, or the two characters of one that was read as Windows-1252. */
-const DAMAGED_LETTER = /[?\uFF1F\uFFFD]|\u00C3[\u00A1-\u00BF]/u;
+/** What Windows-1252 shows for the later bytes of a letter in UTF-8: signs that no name has, and those that one can have. */
+const NEVER_IN_NAMES = '\u0080-\u009F¡-©¬®-³µ¶¸¹¼-¿€‚ƒ†‡ˆ‰‹•˜™›';
+const LATER_BYTE = `[${NEVER_IN_NAMES}\u00A0-\u00BF„…ŠŒŽ‘’“”–—šœžŸ]`;
+
+/**
+ * A question mark or U+FFFD in place of a letter, or the characters of one that was read as Windows-1252. Misread Latin letters
+ * begin with Ã, Ä or Å, as in MUÃ‘OZ, and Vietnamese ones with áº or á». SEPPÄLÄ–KOSKI is whole, though. Other letters need a
+ * surer sign, because LÍŠKA is whole too.
+ */
+const DAMAGED_LETTER = new RegExp(
+  `[?\uFF1F\uFFFD]|(?!Ä–[A-Z])(?:[ÃÄÅ]|á[º»])${LATER_BYTE}|[Â-ï]${LATER_BYTE}?[${NEVER_IN_NAMES}]`,
+  'u',
+);
 
 /**
  * Refuses a name that has lost a letter on its way here. Normalisation drops punctuation, so `Garc?a` would be stored as
