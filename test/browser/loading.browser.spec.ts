@@ -190,7 +190,7 @@ describe('when a file fails to load and the signal returns', () => {
 
   it('a mistyped Spanish seed is not saved, neither before its word list arrives nor after', async () => {
     const person = await newPerson();
-    const restore = await cut(person, 'optional-words');
+    await person.context.route('**/assets/optional-words*', (route) => route.abort());
     const page = await person.open(`${portal}/#/protect`);
     await enterInvite(page, invite, { ...IDENTITY, givenNames: 'Inés' });
     await page.getByLabel('Wallet seed', { exact: true }).fill('ábaco '.repeat(12));
@@ -198,7 +198,7 @@ describe('when a file fails to load and the signal returns', () => {
     await typeMemorable(page, MEMORABLE);
     await page.getByRole('button', { name: 'Protect it now' }).click();
     await expect(page.getByText('Your seed could not be checked')).toBeVisible();
-    await restore();
+    await person.context.unrouteAll();
     await page.getByRole('button', { name: 'Protect it now' }).click();
     await expect(page.getByText('This secret is broken')).toBeVisible();
   });
