@@ -255,13 +255,24 @@ describe('the guardians’ list', () => {
     });
   });
 
-  it('shows a removal that a fire has forgotten, so that she can repeat it', async () => {
-    const { laptop, seed, will, heirsOf } = await newOwner();
-    await forgetInFire(federation, () => removeRolf(laptop, seed));
+  it('shows a removal that a fire has forgotten, so that she can repeat it or a replacement', async () => {
+    const [{ laptop, seed, will, heirsOf }, other] = [await newOwner(), await newOwner()];
+    const replaceRolf = async () => {
+      const request = { backupId: other.seed, remove: [ROLF], add: [{ identity: IDA }] };
+      const { change, consent, effects } = await client.previewBeneficiaryChange(other.laptop, request);
+      await client.changePolicyChecked(other.laptop, { ...change, consent });
+      return effects;
+    };
+    await forgetInFire(federation, () => Promise.all([removeRolf(laptop, seed), replaceRolf()]));
     for (const node of federation.nodes) await node.post('/admin/v1/afresh');
     await client.adoptItems(laptop, [will]);
     expect(await removeRolf(laptop, seed, will)).toMatchObject({ isFinished: true, changed: [{}, {}] });
     expect([await heirsOf(seed), await heirsOf(will)]).toEqual([['Eva'], ['Eva']]);
+
+    expect(await other.heirsOf(other.seed)).toEqual(['Rolf', 'Eva']);
+    expect(await replaceRolf()).toMatchObject({ removed: [{ givenNames: 'Rolf' }], added: [{ givenNames: 'Ida' }] });
+    expect(await other.heirsOf(other.seed)).toEqual(['Eva', 'Ida']);
+    await fails(replaceRolf(), 'INPUT_INVALID');
   });
 
   it('is the same on a newcomer after a reshare', async () => {

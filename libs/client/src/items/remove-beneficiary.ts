@@ -26,9 +26,8 @@ export interface BeneficiaryRemoval {
 export interface RemovalResult {
   /** True if nothing was missed and no recovery is under way. Only then tell the owner that the person is removed. */
   readonly isFinished: boolean;
-  /** An item has no `effects` if the device only repeated a change that guardians had forgotten. */
   readonly changed: readonly (Pick<OwnItem, 'backupId' | 'label'> & {
-    readonly effects?: Omit<BeneficiaryEffects, 'stillNamedIn'>;
+    readonly effects: Omit<BeneficiaryEffects, 'stillNamedIn'>;
   })[];
   /** Her items that may still name the person. A `held` one has an `error`, or was not among `backupIds`. */
   readonly missed: readonly (OwnItem & { readonly error?: { readonly code: string; readonly message: string } })[];
@@ -77,18 +76,13 @@ export async function removeBeneficiary(context: ClientContext, removal: Benefic
 
 async function removeFrom(
   context: ClientContext,
-  { backupId, federationId, label, beneficiaries }: OwnItem,
+  { backupId, federationId, label }: OwnItem,
   { person, replacement }: BeneficiaryRemoval,
 ): Promise<RemovalResult['changed'][number]> {
   const policy = await fetchPolicy(context, backupId, federationId);
-  const isNamed = (someone: IdentityInput): boolean =>
-    beneficiariesOf(policy).some((each) => isSamePerson(each, someone, context.clock.now()));
-  if (beneficiaries !== null && policy.plan !== null && !isNamed(person)) {
-    // Guardians name him and the device's newer policy does not, so a restore has forgotten that policy.
-    await changePolicyChecked(context, { backupId, federationId, paths: policy.paths, plan: policy.plan });
-    return { backupId, label };
-  }
-  const add = replacement === undefined || isNamed(replacement.identity) ? [] : [replacement];
+  const isNamed = ({ identity }: ExecutorInput): boolean =>
+    beneficiariesOf(policy).some((each) => isSamePerson(each, identity, context.clock.now()));
+  const add = replacement === undefined || isNamed(replacement) ? [] : [replacement];
   const preview = await previewBeneficiaryChange(context, { backupId, federationId, add, remove: [person] });
   await changePolicyChecked(context, { ...preview.change, consent: preview.consent });
   const { stillNamedIn, ...effects } = preview.effects;

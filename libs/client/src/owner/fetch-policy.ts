@@ -3,6 +3,7 @@ import { cryptoReady } from '@wardkeep/crypto/internal';
 import type { BackupId, FederationId } from '@wardkeep/protocol/internal';
 import type { ClientContext } from '../core/index.js';
 import { withNewest, fetchBackupReport } from './enrolment/latest-version.js';
+import { policyNumberOf } from './enrolment/staged-policies.js';
 import { openOwnBackup } from './owner-statement.js';
 import { type OwnPolicy, openPolicy } from './read-policy.js';
 
@@ -14,6 +15,8 @@ export interface FetchedPolicy extends OwnPolicy {
   readonly gone?: 'deleted' | 'taken-over';
   /** Set if a thief may have made these conditions. Copy nothing from them to another item. */
   readonly hasConditionsToChoose?: true;
+  /** The earlier policy that t guardians apply, if a restore has made them forget this one. */
+  readonly applied?: OwnPolicy;
 }
 
 /**
@@ -40,8 +43,11 @@ export async function fetchPolicy(
   } = await fetchBackupReport(context, federation, owner, stored);
   const newest = withNewest(stored, latest);
   const isGone = status === 'deleted' || status === 'taken-over';
+  const committed = latest?.committed ?? null;
+  const isForgotten = committed !== null && policyNumberOf(committed) < policyNumberOf(newest);
   return {
     ...(await openPolicy(newest, owner)),
+    ...(isForgotten && { applied: await openPolicy({ ...newest, policy: committed.policy }, owner) }),
     manifest: newest.manifest,
     ...(isGone && { gone: status }),
     ...(latest !== null && latest.choice !== null && !isGone && { hasConditionsToChoose: true }),

@@ -50,7 +50,8 @@ export function requireDistinct(people: readonly IdentityInput[], now: number): 
 
 /**
  * Prepares a policy with other beneficiaries, and says when it would take effect. Changes nothing. Once the last one is
- * removed, only an appointed executor can claim, and not even he if `standIn` is false.
+ * removed, only an appointed executor can claim, and not even he if `standIn` is false. A change that guardians have forgotten
+ * in a restore can be repeated, although this device still shows it.
  *
  * @example
  * ```ts
@@ -66,8 +67,8 @@ export async function previewBeneficiaryChange(
   request: BeneficiaryChange,
 ): Promise<BeneficiaryPreview> {
   await cryptoReady();
-  const { backupId, add = [], remove = [] } = request;
-  if (add.length + remove.length === 0) throw invalid('name someone to add or remove');
+  const { backupId, add: asked = [], remove = [] } = request;
+  if (asked.length + remove.length === 0) throw invalid('name someone to add or remove');
   const { stored } = await openOwnBackup(context, backupId, request.federationId);
   const { federationId, ownerKey } = stored;
   const item = await fetchItem(context, stored);
@@ -78,9 +79,13 @@ export async function previewBeneficiaryChange(
   if (item.policy.plan === null && inheritance.executors.length > 0)
     throw invalid('this device cannot read who the heirs are: set a whole new policy');
   const now = federationTime(context, stored);
-  const present = beneficiariesOf(item.policy);
-  if (!remove.every((person) => present.some((each) => isSamePerson(each, person, now))))
+  const { applied = item.policy } = item.policy;
+  const [present, atGuardians] = [beneficiariesOf(item.policy), beneficiariesOf(applied)];
+  const isAmong = (people: readonly IdentityInput[], person: IdentityInput): boolean =>
+    people.some((each) => isSamePerson(each, person, now));
+  if (!remove.every((person) => isAmong([...present, ...atGuardians], person)))
     throw invalid('the person to remove is not an heir of this backup');
+  const add = asked.filter(({ identity }) => isAmong(atGuardians, identity) || !isAmong(present, identity));
   requireDistinct([...present, ...add.map(({ identity }) => identity)], now);
   const plan = item.policy.plan ?? EMPTY_PLAN;
   const removed = plan.executors.filter(({ identity }) => remove.some((each) => isSamePerson(each, identity, now)));
@@ -100,7 +105,7 @@ export async function previewBeneficiaryChange(
     ...(await previewPolicyChange(context, change)),
     change,
     effects: beneficiaryEffects(
-      [item],
+      [{ ...item, policy: applied }],
       wanted,
       await fetchOtherItems(context, stored),
       now,
