@@ -113,6 +113,8 @@ export async function sealAndEnrol(
     for (const [url] of federation.urls.values()) if (url !== undefined) preconnect(context.transport, url);
   let next: NextTry = { federation, numbers };
   let confirming = joining;
+  // Resealing asks about claims no second time, or a new one for each attempt could keep her from saving.
+  let mustAsk = request.isRecovered !== true;
   const mayMakeNewKey = request.mayMakeNewKey === true && numbers.origin === null && numbers.hasNewKey !== true;
   for (let attempt = 1; ; attempt++) {
     const correction = clockCorrection(context, federation);
@@ -127,7 +129,8 @@ export async function sealAndEnrol(
       next = { ...next, federation: current };
       continue;
     }
-    const beforeCommit = request.isRecovered === true ? undefined : await askAboutClaims(context, current, sealed);
+    const beforeCommit: Check | undefined = mustAsk ? await askAboutClaims(context, current, sealed) : undefined;
+    mustAsk = beforeCommit !== undefined;
     const stored = await storeVersion(context, sealed);
     const numbers = { ...next.numbers, origin: sealed.origin };
     const options = clampReceipts(current, request);
@@ -154,6 +157,8 @@ export async function sealAndEnrol(
   }
 }
 
+type Check = () => Promise<void>;
+
 /**
  * Asks before anything is stored. With too few guardians the version is stored all the same, so that it can be resumed.
  *
@@ -163,7 +168,7 @@ async function askAboutClaims(
   context: ClientContext,
   federation: JoinedFederation,
   { entry, lookupId }: Awaited<ReturnType<typeof sealVersion>>,
-): Promise<(() => Promise<void>) | undefined> {
+): Promise<Check | undefined> {
   const items = itemsUnderNameOf(await readState(context), entry, lookupId, context.clock.now());
   const check = () => requireClaimsAnswered(context, federation, { act: 'saving', items });
   try {
