@@ -2,11 +2,12 @@
 import { type CheckUpResult, claimStatus } from '@wardkeep/client/internal';
 import type { CaseView, DeathNoticesResponse } from '@wardkeep/operator';
 import { dayOf, type Life } from '../life.js';
-import { dateOf, DAY } from '../oracle/history.js';
+import { dateOf, DAY, MARGIN } from '../oracle/history.js';
 import { quorumAt } from '../oracle/quorums.js';
 import { standingApprovals } from '../oracle/release.js';
 import { mustBeKept } from '../oracle/retention.js';
 import { hasAnswered, trueStatuses } from '../oracle/truth.js';
+import { longestDefaultOf } from '../oracle/wait.js';
 import { ALIAS, claimedItems, isThere, newestOf, type Owner, type RealClaim, type RealItem } from '../people.js';
 import { informedGuardians } from './cases.js';
 import { checkDeadlines } from './deadlines.js';
@@ -71,7 +72,8 @@ export function checkOwnersView(life: Life, item: RealItem, { claims }: CheckUpR
 function checkRenamed(life: Life, claim: RealClaim, listed: readonly { backupId: string }[]): void {
   const situation = life.situationOf(claim.owner);
   if (JSON.stringify(listed).includes(ALIAS)) life.fail('status', `${claim.name} learns a new name`);
-  if (claim.kind !== 'recovery' || quorumAt(situation, standingApprovals(claim), 'latest') === Infinity) return;
+  const wait = claim.releases.length > 0 ? 0 : longestDefaultOf(situation) + MARGIN;
+  if (claim.kind !== 'recovery' || quorumAt(situation, standingApprovals(claim), 'latest') + wait > Date.now()) return;
   for (const item of claim.owner.items.filter((each) => each.form !== 'will' && newestOf(each).isRenamed === true)) {
     const isRetained = item.versions.some((each) => each.isRenamed !== true && mustBeKept(each));
     if (isRetained && listed.every(({ backupId }) => backupId !== item.backupId))

@@ -50,6 +50,10 @@ function periodOf(reading: Reading): number {
   return Math.max(shortest, ...days.map((each) => each * DAY));
 }
 
+/** Room: the longest default that a recovery may have to wait. Only then, or after a release, is it told of what it cannot open. */
+export const longestDefaultOf = ({ federation }: Situation): number =>
+  Math.max(SHORTEST_DEFAULT_DAYS, ...federation.terms.map(({ recovery }) => recovery)) * DAY;
+
 /** Every version has a whole period of its own (promise 4). */
 const startOf = (reading: Reading, version: Version, decidedAt: number): number =>
   dateOf(reading, Math.max(decidedAt, version.at), reading.bound);
