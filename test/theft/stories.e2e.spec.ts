@@ -41,6 +41,7 @@ const STORIES = [
   'he steals her phone; he names himself; she recovers; she names Dina; she reports and forgets her former name; she dies; he steals her phone; he adds himself',
   'he steals her phone; he recovers her wallet under his own name; she reports too early a date; she recovers without renewing; she dies; he steals her phone; he deletes her wallet',
   'he steals her phone; he reports her phone as his, and recovers her wallet under his own name; she reports and forgets her former name; she recovers without renewing; he steals her phone; he shuts heirs out',
+  'he steals her phone; he names himself; he deletes her will; she adds a granddaughter; she recovers; she reports too early a date',
 ];
 
 it.each(STORIES)('keeps the six properties when %s', (events) => {

@@ -160,9 +160,9 @@ export class Truth {
       act.at > (this.firstOpenTheft(act.key) ?? Infinity) &&
       this.reportsCovering(act).length > 0 &&
       this.reportsCovering(act, [saved.version!.name]).every(({ at }) => at > lastSignedAt);
-    const choices = acts.filter(isHerChoice);
-    const last = choices.at(-1)!;
-    return isMixed(saved) || choices.some((act) => act.heir === last.heir && isMixed(act, last.at));
+    const last = acts.findLast(isHerChoice)!;
+    const isRepeated = (act: Act): boolean => (isHerChoice(act) ? act.heir : act.meant) === last.heir;
+    return isMixed(saved) || acts.some((act) => isRepeated(act) && isMixed(act, last.at));
   }
 }
 
