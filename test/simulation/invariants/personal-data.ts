@@ -15,9 +15,12 @@ const NOTES_KEPT = 30 * DAY;
 export async function notePolicies(life: Life): Promise<void> {
   for (const { policies, policyIds, device, backupId } of life.items) {
     const policy = policies.at(-1)!;
-    if (policy.key !== device.key || policy.mail === null) continue;
+    if (policy.mail === null) continue;
     const stored = (await readState(device.context)).backups.find((each) => each.backupId === backupId);
-    if (stored !== undefined) policyIds.set(policy, parseEnvelopeOf(stored.policy, 'policy').id);
+    if (stored === undefined) continue;
+    const { id, body } = parseEnvelopeOf(stored.policy, 'policy');
+    // A device that has recovered an item may store an earlier policy, until it signs one itself.
+    if (policy.key === device.key || body.signer.key === stored.ownerKey) policyIds.set(policy, id);
   }
 }
 
