@@ -63,7 +63,7 @@ async function packInto(target, withDeb) {
 
 /** The Debian package contains the Node.js that packs it. Imported late, because the table has to be built first. */
 async function warnOfRuntime() {
-  const { findRuntimeEnd } = await import('@wardkeep/protocol/internal');
+  const { findRuntimeEnd } = await import('@wardkeep/operator');
   const end = findRuntimeEnd(process.versions.node, Date.now());
   if (end === null) return;
   const since = `has had no security fixes since ${new Date(end).toISOString().slice(0, 10)}`;
