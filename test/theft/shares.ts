@@ -18,12 +18,12 @@ export const QUICK: Sample = {
 
 /** From a run of seeded histories. */
 export const SEEDED: Sample = {
-  histories: 3000,
+  histories: 50_000,
   risks: {
-    'nobody reported the theft while she lived': 307,
-    'guardians signed too late a date': 84,
-    'guardians signed too early a date in spite of the warning': 16,
-    'her last choice cannot be told from the thief’s': 37,
+    'nobody reported the theft while she lived': 4923,
+    'guardians signed too late a date': 1259,
+    'guardians signed too early a date in spite of the warning': 181,
+    'her last choice cannot be told from the thief’s': 577,
   },
 };
 
