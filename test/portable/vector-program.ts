@@ -11,8 +11,8 @@ import { appWith, BRIDGE, buildApp, type EngineName, type Program } from './prog
 
 const STAND_INS = join(ROOT, 'test/portable/in-engine/node-and-jest.js');
 const VECTORS = join(ROOT, 'test/vectors');
-/** The portable build has no share files, rescue sheets, paper kits or Argon2id of its own. The others generate their input in Node.js. */
-const LEFT_OUT = /(fedimint-\w+|share-file|rescue-sheet|paper-kit|rfc9106|vultisig|edge-cases)\./;
+/** The portable build has no share files, rescue sheets, paper kits or Argon2id of its own. The others generate or unpack their input in Node.js. */
+const LEFT_OUT = /(fedimint-\w+|share-file|rescue-sheet|paper-kit|rfc9106|vultisig|edge-cases|state-migration)\./;
 const SPECS = [
   ...listFiles(ROOT, ['test/vectors'], /\.spec\.ts$/).filter((path) => !LEFT_OUT.test(path)),
   ...listFiles(ROOT, ['libs/protocol/src/encryption'], /(lookup-id|icao9303)\.spec\.ts$/),

@@ -107,7 +107,8 @@ it('recovers a half-renamed owner with one claim per name, and lets the new phon
 });
 
 it('reports an item that a recovery has yet to restore, and adds it to the change of name when it arrives', async () => {
-  await mustSucceed('enrol', ...under('ben'));
+  // These people share a birthday, so a second name looks like a slip.
+  await mustSucceed('enrol', ...under('ben'), '--accept-loss');
   await mustSucceed('enrol', ...under('ben'));
   const device = await joinedDevice(federation);
   await untilApproved(federation, await claimAs(federation, PEOPLE.ben, { approvedBy: [1, 2], device }), [1, 2, 3], 2);
@@ -123,7 +124,7 @@ it('reports an item that a recovery has yet to restore, and adds it to the chang
 });
 
 it('warns that a backup is deleted when its beneficiaries or conditions change', async () => {
-  await mustSucceed('enrol', ...under('eva'), '--label', 'gone');
+  await mustSucceed('enrol', ...under('eva'), '--label', 'gone', '--accept-loss');
   const backup = ['--backup', 'gone'];
   await mustSucceed(
     'renew',
