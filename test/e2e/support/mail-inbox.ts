@@ -29,7 +29,8 @@ export class MailInbox {
       stream.on('data', (chunk: Buffer) => (text += chunk.toString()));
       stream.on('end', () => {
         this.mails.push({ to, subject: /^Subject: (.*)$/m.exec(text)?.[1] ?? '' });
-        this.#texts.push({ to, text: text.replaceAll('=\r\n', '') });
+        // Quoted-printable breaks a long link, and escapes its equals signs.
+        this.#texts.push({ to, text: text.replaceAll('=\r\n', '').replaceAll('=3D', '=') });
         done();
       });
     },
