@@ -1,4 +1,4 @@
-// @tier full
+// @tier ci
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
@@ -12,7 +12,15 @@ const require = createRequire(import.meta.url);
 
 /** Newer APIs that built code may mention, by the reason. */
 const HARMLESS_APIS = {
-  'has a polyfill': ['AbortSignal.any', 'AbortSignal.timeout', 'URL.canParse', 'toReversed()', 'toSorted()', 'with()'],
+  'has a polyfill': [
+    'AbortSignal.any',
+    'AbortSignal.timeout',
+    'URL.canParse',
+    'isWellFormed()',
+    'toReversed()',
+    'toSorted()',
+    'with()',
+  ],
   'is used only where it exists': [
     'Error.captureStackTrace',
     'Navigator.canShare',
@@ -54,6 +62,7 @@ const HARMLESS_APIS = {
 /** Newer CSS that built styles may use, by the reason. */
 const HARMLESS_CSS = {
   'has a fallback in base.css': ['viewport-unit-variants'],
+  'follows its prefixed forms': ['css-width-stretch'],
   'only refines a layout that works without it': [
     'css-container-queries',
     'css-has',

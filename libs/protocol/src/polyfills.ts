@@ -20,6 +20,12 @@ addMissing(Array.prototype, {
   },
 });
 
+addMissing(String.prototype, {
+  isWellFormed(this: string): boolean {
+    return !/\p{Cs}/u.test(this);
+  },
+});
+
 addMissing(URL, {
   canParse(url: string, base?: string): boolean {
     try {
