@@ -32,6 +32,9 @@ updates:
         update-types: ['version-update:semver-major']
       # The project pins 0.44.0.
       - dependency-name: argon2
+      # Its URL throws in Metro's bundle on Hermes.
+      - dependency-name: core-js-pure
+        versions: ['3.52.0']
       # The Fedimint guide describes the behaviour of this build.
       - dependency-name: '@fedimint/*'
 
