@@ -131,15 +131,19 @@ export class Host {
     const sent = new Request(input, init);
     const { protocol, host, hostname, port, pathname, search } = new URL(sent.url);
     const body = Buffer.from(await sent.arrayBuffer());
-    const socket = await this.connect(hostname, Number(port || 443));
-    const ca = readFileSync(this.network.tls.cert);
+    let socket = await this.connect(hostname, Number(port || 443));
+    if (protocol === 'https:') {
+      socket = connectTls({ socket, servername: hostname, ca: readFileSync(this.network.tls.cert) });
+      // Node.js sends no request on a socket with unread data, as during a handshake.
+      await once(socket, 'secureConnect');
+    }
     const response = await new Promise<IncomingMessage>((resolve, reject) => {
       const options = {
         method: sent.method,
         path: pathname + search,
         headers: { host, ...Object.fromEntries(sent.headers) },
         signal: init?.signal ?? undefined,
-        createConnection: () => (protocol === 'https:' ? connectTls({ socket, servername: hostname, ca }) : socket),
+        createConnection: () => socket,
       };
       request(options, resolve).on('error', reject).end(body);
     });
