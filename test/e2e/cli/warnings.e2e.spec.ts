@@ -74,7 +74,7 @@ it('prints one alarm for a claim on three items', async () => {
 it('checks in for all three, and asks who it is once a spouse shares the folder', async () => {
   const { backupId, backupIds } = await mustSucceed('check-in', ...state());
   expect(backupIds).toHaveLength(3);
-  await mustSucceed(...enrol(newIdentity()));
+  await mustSucceed(...enrol({ ...newIdentity(), dateOfBirth: '1969-11-23' }));
   expect((await wardkeep(['check-in', ...state()])).json.code).toBe('AMBIGUOUS');
   expect((await mustSucceed('check-in', `--backup=${String(backupId)}`, ...state())).backupIds).toEqual(backupIds);
 });
