@@ -1,6 +1,6 @@
 /** An item in the guardians' list of an owner's items. */
 import type { BackupId, FederationId, IdentityInput } from '@wardkeep/protocol/internal';
-import { isSamePerson } from '../owner/life-events/same-person.js';
+import { isAmong } from '../owner/life-events/same-person.js';
 
 /** Whether this device can change an item, and if not, why. Later releases may add values. */
 export type OwnItemStatus =
@@ -44,4 +44,4 @@ export interface OwnItem {
 
 /** False only if the item is known not to name this person. */
 export const mayName = ({ beneficiaries }: OwnItem, person: IdentityInput, now: number): boolean =>
-  beneficiaries?.some((each) => isSamePerson(each, person, now)) ?? true;
+  !beneficiaries || isAmong(beneficiaries, person, now);

@@ -8,7 +8,7 @@ import { changePolicyChecked } from '../owner/changes/checked-policy.js';
 import { fetchPolicy } from '../owner/fetch-policy.js';
 import { beneficiariesOf, type BeneficiaryEffects } from '../owner/life-events/beneficiary-effects.js';
 import { previewBeneficiaryChange, requireDistinct } from '../owner/life-events/change-beneficiaries.js';
-import { isSamePerson } from '../owner/life-events/same-person.js';
+import { isAmong } from '../owner/life-events/same-person.js';
 import type { ExecutorInput } from '../owner/name-executors.js';
 import { mayName, type OwnItem } from './own-item.js';
 import { fetchOwnItems } from './own-items.js';
@@ -80,9 +80,8 @@ async function removeFrom(
   { person, replacement }: BeneficiaryRemoval,
 ): Promise<RemovalResult['changed'][number]> {
   const policy = await fetchPolicy(context, backupId, federationId);
-  const isNamed = ({ identity }: ExecutorInput): boolean =>
-    beneficiariesOf(policy).some((each) => isSamePerson(each, identity, context.clock.now()));
-  const add = replacement === undefined || isNamed(replacement) ? [] : [replacement];
+  const [named, now] = [beneficiariesOf(policy), context.clock.now()];
+  const add = replacement === undefined || isAmong(named, replacement.identity, now) ? [] : [replacement];
   const preview = await previewBeneficiaryChange(context, { backupId, federationId, add, remove: [person] });
   await changePolicyChecked(context, { ...preview.change, consent: preview.consent });
   const { stillNamedIn, ...effects } = preview.effects;

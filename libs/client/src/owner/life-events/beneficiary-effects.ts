@@ -1,7 +1,7 @@
 /** Says what a new list of beneficiaries does, and when (docs/protocol/inheritance.md). */
 import { asksNamed, identityInputOf, LIMITS, type IdentityInput } from '@wardkeep/protocol/internal';
 import type { OwnPolicy } from '../read-policy.js';
-import { isSamePerson } from './same-person.js';
+import { isAmong } from './same-person.js';
 
 /** An item that is left to someone. */
 export interface LeftItem {
@@ -66,21 +66,23 @@ export function beneficiaryEffects(
   unfinished: readonly UnfinishedItem[] = [],
 ): BeneficiaryEffects {
   const { people, together } = wanted;
-  const has = (list: readonly IdentityInput[], person: IdentityInput) =>
-    list.some((each) => isSamePerson(each, person, now));
   const naming = (items: readonly LeftItem[], some: readonly IdentityInput[]): string[] =>
-    items.filter(({ policy }) => some.some((person) => has(beneficiariesOf(policy), person))).map(({ label }) => label);
+    items
+      .filter(({ policy }) => some.some((person) => isAmong(beneficiariesOf(policy), person, now)))
+      .map(({ label }) => label);
   const stayingIn = (policy: OwnPolicy): number =>
-    namedIn(policy).length - beneficiariesOf(policy).filter((person) => !has(people, person)).length;
+    namedIn(policy).length - beneficiariesOf(policy).filter((person) => !isAmong(people, person, now)).length;
   const removed = changed
     .flatMap(({ policy }) => beneficiariesOf(policy))
-    .filter((person, at, all) => !has([...people, ...all.slice(0, at)], person));
+    .filter((person, at, all) => !isAmong([...people, ...all.slice(0, at)], person, now));
   const added = people.filter((person) => naming(changed, [person]).length < changed.length);
   const from = added.length === 0 ? now : Math.max(...changed.map((item) => countsFrom(item, now)));
   const hasPhrase = changed.some((item) => item.hasPhrase);
   const isShort = ({ policy }: LeftItem): boolean =>
     isRestricted(policy) && stayingIn(policy) < Math.max(together, policy.paths.inheritance?.together ?? 1);
-  const pending = unfinished.filter(({ beneficiaries = [] }) => removed.some((person) => has(beneficiaries, person)));
+  const pending = unfinished.filter(({ beneficiaries = [] }) =>
+    removed.some((person) => isAmong(beneficiaries, person, now)),
+  );
   return {
     removed,
     added,

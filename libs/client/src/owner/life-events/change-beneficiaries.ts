@@ -19,7 +19,7 @@ import { openOwnBackup } from '../owner-statement.js';
 import { isUnopenedWill } from '../unopened-will.js';
 import { beneficiariesOf, beneficiaryEffects, type BeneficiaryEffects } from './beneficiary-effects.js';
 import { fetchItem, fetchOtherItems, readUnfinishedItems } from './left-items.js';
-import { isSamePerson } from './same-person.js';
+import { isAmong } from './same-person.js';
 import { federationTime } from '../../core/clock-correction.js';
 
 /** Input to {@link previewBeneficiaryChange}. */
@@ -81,14 +81,12 @@ export async function previewBeneficiaryChange(
   const now = federationTime(context, stored);
   const { applied = item.policy } = item.policy;
   const [present, atGuardians] = [beneficiariesOf(item.policy), beneficiariesOf(applied)];
-  const isAmong = (people: readonly IdentityInput[], person: IdentityInput): boolean =>
-    people.some((each) => isSamePerson(each, person, now));
-  if (!remove.every((person) => isAmong([...present, ...atGuardians], person)))
+  if (!remove.every((person) => isAmong([...present, ...atGuardians], person, now)))
     throw invalid('the person to remove is not an heir of this backup');
-  const add = asked.filter(({ identity }) => isAmong(atGuardians, identity) || !isAmong(present, identity));
+  const add = asked.filter(({ identity }) => isAmong(atGuardians, identity, now) || !isAmong(present, identity, now));
   requireDistinct([...present, ...add.map(({ identity }) => identity)], now);
   const plan = item.policy.plan ?? EMPTY_PLAN;
-  const removed = plan.executors.filter(({ identity }) => remove.some((each) => isSamePerson(each, identity, now)));
+  const removed = plan.executors.filter(({ identity }) => isAmong(remove, identity, now));
   const stays = ({ digest }: { readonly digest: string }): boolean => removed.every((each) => each.digest !== digest);
   const { named, told } = await nameExecutors(context, add, { federationId });
   const executors = [...inheritance.executors.filter(stays), ...named];

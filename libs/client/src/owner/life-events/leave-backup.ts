@@ -16,7 +16,7 @@ import { testSecretPhrase, type SecretPhraseMatch } from '../test-secret-phrase.
 import { beneficiariesOf } from './beneficiary-effects.js';
 import { requireDistinct } from './change-beneficiaries.js';
 import { fetchItem, fetchOtherItems } from './left-items.js';
-import { isSamePerson } from './same-person.js';
+import { isAmong, isSamePerson } from './same-person.js';
 
 /** Input to {@link prepareInheritance}. */
 export interface InheritanceRequest {
@@ -70,7 +70,7 @@ export async function prepareInheritance(
     ({ policy, hasPhrase }) =>
       hasPhrase === (phrase !== null) &&
       policy.paths.inheritance?.executors.length === people.length &&
-      people.every((person) => beneficiariesOf(policy).some((each) => isSamePerson(each, person, now))),
+      people.every((person) => isAmong(beneficiariesOf(policy), person, now)),
   );
   const results: SecretPhraseMatch[] = [];
   if (phrase !== null)

@@ -1,6 +1,6 @@
 /** Finds an owner among her own heirs. */
 import type { IdentityInput } from '@wardkeep/protocol/internal';
-import { isSamePerson, type ItemNames } from './same-person.js';
+import { isAmong, type ItemNames } from './same-person.js';
 
 /**
  * Whether the owner has named herself as an heir, which is of no use after her death. Names are compared as guardians
@@ -15,5 +15,5 @@ export function namesOwnerAsHeir(
   now: number,
 ): boolean {
   const names = 'surname' in owner ? [owner] : [owner.identity, owner.newIdentity];
-  return heirs.some((heir) => names.some((name) => isSamePerson(name, heir, now)));
+  return heirs.some((heir) => isAmong(names, heir, now));
 }

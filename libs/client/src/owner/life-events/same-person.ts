@@ -26,6 +26,10 @@ export function isSamePerson(a: Name, b: Name, now: number): boolean {
   }
 }
 
+/** Whether a list names a person, as {@link isSamePerson} compares them. */
+export const isAmong = (people: readonly Name[], person: Name, now: number): boolean =>
+  people.some((each) => isSamePerson(each, person, now));
+
 /** Whether an edited entry may still mean the same heir: under another spelling or surname. A son may have his father's whole name. */
 export const mayBeSamePerson = (a: IdentityInput, b: IdentityInput, now: number): boolean =>
   isSamePerson({ ...a, surname: b.surname }, b, now) || mayShareMeeting(a, b, now);
@@ -40,7 +44,7 @@ export function findMisspeltName(
   now: number,
 ): IdentityInput | undefined {
   const known = items.flatMap(({ identity, newIdentity }) => [newIdentity, identity].flatMap((name) => name ?? []));
-  if (known.some((name) => isSamePerson(name, typed, now))) return undefined;
+  if (isAmong(known, typed, now)) return undefined;
   return known.map(identityInputOf).find((name) => {
     const withTypedDate = { ...name, dateOfBirth: typed.dateOfBirth };
     return isSamePerson(withTypedDate, name, now) || isSamePerson(withTypedDate, typed, now);
@@ -49,9 +53,7 @@ export function findMisspeltName(
 
 /** Whether two items belong to one person, even halfway through a change of name. */
 export const haveSameOwner = (a: ItemNames, b: ItemNames, now: number): boolean =>
-  [a.identity, a.newIdentity].some(
-    (name) => isSamePerson(name, b.identity, now) || isSamePerson(name, b.newIdentity, now),
-  );
+  [a.identity, a.newIdentity].some((name) => isAmong([b.identity, b.newIdentity], name, now));
 
 /** False only if the device knows that two items belong to different people. */
 export const mayHaveSameOwner = (a: ItemNames, b: ItemNames, now: number): boolean =>
