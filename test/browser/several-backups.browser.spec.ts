@@ -199,6 +199,8 @@ it("stops a lost phone's recovery that has opened one backup and can still reach
   await holdSpaceOn(page, 'Stop this claim');
   await expect(page.getByText('including those that are not on this device yet')).toBeVisible();
   await reviewer.look(page, 'alarm-other-item-stopped');
+  await page.getByRole('button', { name: 'That was me' }).click();
+  await expect(page.getByRole('button', { name: 'That was me' })).toBeHidden();
   await goHome(page);
   await expect(page.getByText('has no claims to warn you about')).toBeVisible();
   await expect(recover(lost.device, { memorable, backup: backupId })).rejects.toMatchObject({
