@@ -5,7 +5,7 @@ import { ConfirmByHold, Countdown, Icon, PublicWords, useFormat, useNow } from '
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { GuardianProgress } from '../device/guardian-progress.js';
-import { GuardianContacts } from './enrolment/federation-check.js';
+import { ClaimStopped } from './claim-stopped.js';
 import { TooFewNotice } from './too-few-notice.js';
 import { useVeto } from './use-veto.js';
 
@@ -46,17 +46,8 @@ export function ClaimAlarm({ claim, federation, clockAheadMs, isPending, onVeto 
   const { task, effect, veto } = useVeto(federation, onVeto);
   const { claimId, backupIds, isOwn, approvals } = claim;
   const isOfHeirs = claim.kind === 'inheritance';
-  if (effect === 'stopped') {
-    return (
-      <Alert color="ward" role="status" icon={<Icon name="check" />} title={t('alarm.stoppedTitle')}>
-        <Stack gap="sm">
-          {t(isOfHeirs ? 'family.alarm.stoppedText' : 'alarm.stoppedText')}
-          <Text size="sm">{t(claim.hasOtherItem ? 'alarm.otherItemScope' : 'alarm.scope')}</Text>
-          <GuardianContacts federation={federation} />
-        </Stack>
-      </Alert>
-    );
-  }
+  if (effect === 'stopped')
+    return <ClaimStopped kind={claim.kind} hasOtherItem={claim.hasOtherItem} federation={federation} />;
   const needed = federation.size.approvalThreshold;
   return (
     <Alert

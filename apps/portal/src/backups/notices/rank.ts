@@ -28,6 +28,8 @@ const RANK = [
   'overridden',
   'death',
   'unchecked',
+  // It takes the place of an alarm, so she looks for it there.
+  'stopped',
   ...FAILING,
   // Nothing is wrong yet, but something is unfinished or may fail later.
   'ownClaim',

@@ -6,6 +6,7 @@ import { useState } from 'react';
 import { useSearchParams } from 'react-router';
 import { WindingDownNotice } from '../../shell/winding-down-notice.js';
 import { ClaimAlarm } from '../claim-alarm.js';
+import { DeliveredVetoes } from '../claim-stopped.js';
 import { NoSpareNotice } from '../enrolment/no-spare.js';
 import { DeathReport } from '../list/death-report.js';
 import { AttendedNotice, UnheardNotice } from '../list/federation-notices.js';
@@ -65,6 +66,7 @@ export function useBackupNotices(federations: readonly FederationView[], overvie
     return [
       ...claims,
       ...troubles,
+      { kind: 'stopped', id, content: <DeliveredVetoes checked={checked} pending={overview.pendingVetoes} /> },
       { kind: 'overridden', id, content: isOverridden ? <OverriddenNotice federation={federation} /> : null },
       { kind: 'death', id, content: <DeathReport {...{ federation, found }} backups={overview.backups} /> },
       { kind: 'unchecked', id, content: unchecked },
