@@ -145,7 +145,7 @@ it('shows an heir the wallet, and the whole text of a newer, malformed or annota
   const [dead, heir] = [newIdentity(), newIdentity()];
   const others = {
     'Newer Fedimint': text.replace('version 1', 'version 2'),
-    'Malformed Fedimint': text.replace('yellow', 'yelow'),
+    'Malformed Fedimint': text.replace('Wallet number:', 'Wallet:'),
     'Annotated Fedimint': `${text}# Half is for Ben.\n`,
   };
   const secrets = { 'Fedimint wallet': text, ...others };
