@@ -48,7 +48,7 @@ describeWithNetwork(
 
     it("is a network on which Node.js's own defaults fail", () => {
       const program = "fetch('https://ben.example').catch(({ cause }) => console.log(cause.code))";
-      expect(runNode('--eval', program)).toBe('ETIMEDOUT\n');
+      expect(runNode('--eval', program)).toBe('UND_ERR_CONNECT_TIMEOUT\n');
     });
 
     it('lets a restarted node reach its peers', async () => {
