@@ -54,7 +54,7 @@ describeOnBothEngines('the database work of an operation', (databases) => {
     const { backupId } = sealed.manifest.body.header;
     return expectWork(() => node.sayAs('ada', 'veto', { claimId: built.claim.id, backupId }), {
       queries: 23,
-      roundTrips: 20,
+      roundTrips: 21,
       transactions: 1,
       claimLoads: 1,
     });

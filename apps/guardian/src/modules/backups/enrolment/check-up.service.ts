@@ -81,15 +81,15 @@ export class CheckUpService {
     const voidPolicies = rows
       .filter((row) => standing.has(row.manifest_id))
       .map((row) => ({ backupId: row.backup_id, number: row.policy_number }));
-    const [takeOvers, claims, deaths, warnsByMail, overridden] = await together([
+    const [takeOvers, claims, deaths, warnsByMail, overridden, closed] = await together([
       this.claims.findTakeOvers(request.signer.key, missing),
       this.claims.find(rows),
       this.claims.findDeaths(rows),
       this.channels.listReachable(rows),
       this.claims.findOverridden(rows),
+      this.claims.findClosed(rows),
     ]);
     const deleted = await this.listDeleted(rows);
-    const closed = await this.claims.findClosed(rows);
     const recovered = await this.claims.findRecovered(
       rows,
       policiesOf ? { backupId: policiesOf.backupId, kemKey } : null,
