@@ -72,7 +72,7 @@ describe('when a check-up reports claims', () => {
   );
 
   it('calls a claim vetoed once, and only if a quorum says so and nobody reports it live', () => {
-    const size = { guardians: 4, recoverThreshold: 2, approvalThreshold: 3 };
+    const size = { ...SIZE, approvalThreshold: 3 };
     const [vetoed, waiting] = [report('vetoed', 1), report('waiting', 1)];
     const stopped = seen(1, vetoed, vetoed, vetoed);
     const claims = [

@@ -104,7 +104,10 @@ export function finishedElsewhere(claims: CheckUpResult['claims'], device: Devic
 }
 
 /** The claims that q guardians report as vetoed, and that no guardian reports as live. Each is listed once. */
-export function vetoedClaims(claims: CheckUpResult['claims'], size: FederationSize): Reported[] {
+export function vetoedClaims(
+  claims: CheckUpResult['claims'],
+  size: Size & Pick<FederationSize, 'approvalThreshold'>,
+): Reported[] {
   const live = liveClaims(claims, [], size).map(({ claimId }) => claimId);
   const vetoed = claims.filter(
     ({ claimId, reports }) =>
