@@ -15,6 +15,12 @@ export const claimedBackup = z.object({
   /** The standing policy, which a claimant keeps when taking the backup over. */
   policy: envelopeTextField,
   status: z.enum(CLAIMED_BACKUP_STATUSES),
+  /** The code with which this node would refuse a ticket now. Absent if it would issue one, within the guess limit. */
+  refusal: z.string().max(64).optional(),
+  /** Set if it would issue a ticket, but can neither evaluate nor release. */
+  hasDamagedParts: z.boolean().optional(),
+  /** Set if it would release its parts, but has no intact payload. */
+  lacksPayload: z.boolean().optional(),
   dispute: disputeField,
   /** Approvals that this backup's policy asks for. */
   approvalsNeeded: z.int().min(1),

@@ -204,6 +204,8 @@ export const claimQueryResponse = z.object({
   /** The dispute that ends first, among the listed items and those that make the claim `vetoed`. */
   dispute: disputeField,
   backups: z.array(claimedBackup).max(LIMITS.backupsPerClaim),
+  /** True once this node lists all that it has under the claimed name. Until then, an empty list means nothing. */
+  isListed: z.boolean().optional(),
   /** Backups that this claim cannot open, if any. `reason` is `deleted`, `renamed`, `left-behind`, `damaged`, `expired` or `after-release`. */
   unavailable: z.array(unavailableBackup).max(LIMITS.backupsPerClaim).optional(),
   /** The wills that a recovery can take over. Absent from an inheritance claim, and until this node can tell. */

@@ -28,11 +28,15 @@ export interface LostBackup extends UnavailableBackup {
   readonly paths: ManifestHeader['paths'] | null;
 }
 
-/** Heirs learn of backups with the q-th approval. A recovery's claimant does after the federation's delay, or a release. */
-export function mayLearnOfLosses(kind: ClaimKind, state: ClaimState, now: number): boolean {
+/** Heirs learn of every backup with the q-th approval. A recovery's claimant does after the federation's delay. */
+export function isListComplete(kind: ClaimKind, state: ClaimState, now: number): boolean {
   if (state.approvedAt === null || isClosedStatus(state.status)) return false;
-  return claimRules(kind).isForHeirs || state.status === 'released' || isReached(state.delayEndsAt, now);
+  return claimRules(kind).isForHeirs || isReached(state.delayEndsAt, now);
 }
+
+/** A claimant learns of losses with the complete list, or after a release. */
+export const mayLearnOfLosses = (kind: ClaimKind, state: ClaimState, now: number): boolean =>
+  isListComplete(kind, state, now) || (state.approvedAt !== null && state.status === 'released');
 
 /** An approved claim that can only reach older versions learns at once that they need a new claim (promise 7). */
 export function backupsNeedingNewClaim(state: ClaimState, versions: readonly ClaimedVersion[]): UnavailableBackup[] {

@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import {
   type ClaimPage,
   type ClaimQueryResponse,
+  isListComplete,
   isWillAtStake,
   parseEnvelopeOf,
   requireEpochStarted,
@@ -77,6 +78,8 @@ export class ClaimQueryService {
     const reached = isRejected ? 'rejected' : claim.status === 'released' ? 'released' : state.status;
     // The claimant must learn that anything more needs a new claim. Owners and guardians still see the release.
     const hasExpired = reached === 'released' && this.clock.now() > state.expiresAt;
+    // Read before the items, so that a delay that ends in between cannot make an empty list look complete.
+    const isListed = isListComplete(claim.kind, state, this.clock.now());
     const shown = shownItems(snapshot, this.clock.now());
     const cutter = new PageCutter(page);
     const visible = isJoined || hasExpired || isRejected ? [] : cutter.cut(shown.backups);
@@ -124,6 +127,7 @@ export class ClaimQueryService {
       ...(state.approvedAt !== null && hasRecordGap(memoryOf(membership)) && { hasRecordGap: true }),
       ...shownDispute(snapshot, this.clock.now()),
       backups: described.flat(),
+      ...(isListed && { isListed }),
       ...(claim.kind === 'recovery' && (state.approvedAt !== null || wills.length > 0) && { wills }),
       ...(unavailable.length === 0 ? {} : { unavailable: unavailable.slice(0, LIMITS.backupsPerClaim) }),
       ...(heirs && { heirs }),

@@ -14,6 +14,7 @@ import { ClaimIdentityService } from '../claims/identity/claim-identity.service.
 import type { BackupSnapshot, ClaimSnapshot, WillSnapshot } from '../claims/status/claim-snapshot.js';
 import { CarriedPolicyService } from './carried-policy.service.js';
 import { PathCommitmentsService } from './path-commitments.service.js';
+import { ReleaseAnswerService } from './release-answer.service.js';
 import { GuessCounterService } from './attempts/guess-counter.service.js';
 
 type ReportedWill = NonNullable<ClaimQueryResponse['wills']>[number];
@@ -28,15 +29,13 @@ export class ClaimedItemsService {
     private readonly policies: CarriedPolicyService,
     private readonly counters: GuessCounterService,
     private readonly planKeys: PlanKeyService,
+    private readonly answers: ReleaseAnswerService,
   ) {}
 
   /** Omits a backup whose epoch part has not reached this node, since the client could not use it. */
-  async describeBackup(
-    backup: BackupSnapshot,
-    { membership, claim, backups }: ClaimSnapshot,
-    now: number,
-  ): Promise<ClaimedBackup[]> {
-    const { row, on, state, deletedAt, voidDeletedAt, policies, disputedPolicies } = backup;
+  async describeBackup(backup: BackupSnapshot, snapshot: ClaimSnapshot, now: number): Promise<ClaimedBackup[]> {
+    const { membership, claim, backups } = snapshot;
+    const { row, on, deletedAt, voidDeletedAt, policies, disputedPolicies } = backup;
     // An undated override voids even the oldest version, which is the likeliest to be hers.
     const hasOlder = backups.some(
       (each) => each.backupId === backup.backupId && each.backupVersion < backup.backupVersion,
@@ -44,13 +43,17 @@ export class ClaimedItemsService {
     const contents = await this.commitments.find(this.db, row, on, membership);
     if (contents === null) return [];
     const counter = await this.counters.readOf(this.db, claim.claim_id, backup);
+    const answer = await this.answers.find(snapshot, backup, now);
+    // Owners and guardians must still see the release, but the claimant asks what she can open now.
+    const state = answer.refusal === 'CLAIM_VETOED' ? { ...backup.state, status: 'vetoed' as const } : backup.state;
     return [
       {
         manifest: row.manifest,
         epochPart: contents.epochPart,
         policy: await this.policies.get(row, backup.policies, backup.closedPaths),
         status: state.status,
-        ...disputeOf([backup], now),
+        ...answer,
+        ...disputeOf([{ ...backup, state }], now),
         approvalsNeeded: state.approvalsNeeded,
         releasableAt: state.releasableAt,
         committedAt: row.committed_at ?? 0,

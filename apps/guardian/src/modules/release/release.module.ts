@@ -20,6 +20,7 @@ import { ClaimedItemsService } from './claimed-items.service.js';
 import { HeldPartsService } from './held-parts.service.js';
 import { PathCommitmentsService } from './path-commitments.service.js';
 import { RecoveredItemsService } from './recovered-items.service.js';
+import { ReleaseAnswerService } from './release-answer.service.js';
 import { ReleaseGateService } from './release-gate.service.js';
 import { ReleaseRequestHandler } from './shares/release-request.handler.js';
 import { ReleaseHandler } from './shares/release.handler.js';
@@ -45,6 +46,7 @@ import { UnavailableBackupsService } from './unavailable-backups.service.js';
     HeldPartsService,
     OprfService,
     PathCommitmentsService,
+    ReleaseAnswerService,
     ReleaseGateService,
     ReleaseHandler,
     ReleaseRequestHandler,

@@ -15,7 +15,7 @@ import { ReceiptHandler } from './receipt.handler.js';
 import { StagingAdmissionService } from './staging-admission.service.js';
 import { StagingService } from './staging.service.js';
 
-const EXPORTED = [BackupCopyService, OwnerClaimsRegistry];
+const EXPORTED = [HoldingProofService, BackupCopyService, OwnerClaimsRegistry];
 
 /** Two-phase enrolment (stage, commit), delivery to absent guardians, and check-ups. */
 @Module({
@@ -28,7 +28,6 @@ const EXPORTED = [BackupCopyService, OwnerClaimsRegistry];
     CheckUpService,
     CommitHandler,
     CommitService,
-    HoldingProofService,
     ReceiptHandler,
     StagingAdmissionService,
     StagingService,

@@ -21,7 +21,7 @@ import { type CheckedVersion, VersionIntegrityService } from '../storage/version
 
 type Held = Body<'health'>['backups'][number];
 
-/** A larger payload is hashed at most once in {@link REHASH_MS}, because any owner can request check-ups. */
+/** A larger payload is hashed at most once in {@link REHASH_MS}, because owners and claimants can ask at any time. */
 const LARGE_BYTES = 256 * 1024;
 const REHASH_MS = 10 * 60_000;
 
@@ -49,7 +49,7 @@ export class HoldingProofService {
 
   /** Damaged shares are reported as not held; a damaged payload as held without proofs, which clients flag. */
   async prove(row: BackupRow, nonce: string, membership: Membership): Promise<ProvenVersion> {
-    const { damage, manifest, epochPart } = await this.#check(row, membership);
+    const { damage, manifest, epochPart } = await this.check(row, membership);
     const manifestId = statementIdField.parse(row.manifest_id);
     const { federationId, current } = membership;
     const { index } = this.federation.self(membership);
@@ -72,12 +72,13 @@ export class HoldingProofService {
     return { held, statements: [manifest?.text ?? [], epochPart?.text ?? []].flat() };
   }
 
-  async #check({ manifest_id: id, stored_bytes: bytes }: BackupRow, membership: Membership): Promise<CheckedVersion> {
+  /** Verifies a version, and marks it for repair if it is damaged. */
+  async check({ manifest_id: id, stored_bytes: bytes }: BackupRow, membership: Membership): Promise<CheckedVersion> {
     const now = this.clock.now();
     if (Math.abs(now - this.#hashed.since) >= REHASH_MS) this.#hashed = { since: now, ids: new Set() };
     const skipPayload = this.#hashed.ids.has(id) && !(await this.marks.has('version', id));
     const checked = await this.checks.check(id, membership, null, { skipPayload });
-    if (checked === null) throw new Error('version row disappeared during the check-up');
+    if (checked === null) throw new Error('version row disappeared while it was checked');
     if (checked.damage.length === 0 && bytes > LARGE_BYTES) this.#hashed.ids.add(id);
     if (checked.damage.length > 0 && checked.status === 'committed' && !this.federation.lacksParts)
       await this.marks.mark('version', id, checked.damage);
