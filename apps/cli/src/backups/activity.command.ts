@@ -2,7 +2,7 @@ import { checkUp, readState, type CheckUpResult, type StoredBackup } from '@ward
 import { parseEnvelope, parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
-import { defineCommand, type Session } from '../command/define-command.js';
+import { defineCommand, failingWith, type Session } from '../command/define-command.js';
 import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';
 import { formatTime } from '../terminal/time.js';
 import { findUnknownClaimsError, claimViews } from './check-up.view.js';
@@ -41,17 +41,17 @@ export function addActivityCommand(program: Command, session: Session): void {
         return `${formatTime(at)}  ${labels.get(backupId) ?? backupId}: ${description}`;
       });
       for (const lost of found.backups.filter(({ isLost }) => isLost))
-        text.push(
-          `${shownLabel(lost, willIdsOf(backups))} ${lost.isRecoveryForgotten ? 'must be RECOVERED AGAIN' : 'is LOST'}. To see what to do: wardkeep check-up`,
-        );
+        text.push(`${shownLabel(lost, willIdsOf(backups))} ${lossOf(lost)}. To see what to do: wardkeep check-up`);
       const unknownClaims = findUnknownClaimsError(found);
       const json = { claimsKnown: unknownClaims === null, events };
-      if (unknownClaims === null) return { json, text };
-      const { code, message } = unknownClaims;
-      call.report({ json: { ...json, ok: false, code, message }, text });
-      throw unknownClaims;
+      return failingWith(call, { json, text }, unknownClaims);
     },
   });
+}
+
+function lossOf({ isRecoveryForgotten, olderVersion }: CheckUpResult['backups'][number]): string {
+  if (isRecoveryForgotten === true) return 'must be RECOVERED AGAIN';
+  return olderVersion === undefined ? 'is LOST' : 'is BACK AT AN OLDER VERSION';
 }
 
 /** Merges the device's own history with the guardians' reports, oldest first. */

@@ -1,6 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import type { BackupId } from '@wardkeep/protocol/internal';
 import { checkUpLines, claimViews, findUnknownClaimsError } from './check-up.view.js';
+import { findShortageError } from './shortage.view.js';
 import { enrolmentLines } from './pending-enrolments.view.js';
 
 /** A check-up that reached enough guardians and has no findings. */
@@ -241,6 +242,25 @@ it('tells the owner of a lost backup to save it again, and offers no repair', ()
   expect(text).toContain('cannot see or stop a claim');
   expect(text).toContain('may not see one on a LOST backup');
   expect(text).not.toMatch(/No claims|cannot be recovered/);
+});
+
+it('does not call a backup lost while an older version of it opens', () => {
+  const health = { healthy: 0, underHeld: true, recoverable: false, guardians: [], takenOver: null };
+  const backups = [{ backupId: 'b', backupVersion: 2, label: '', isLost: true as const, olderVersion: 1, ...health }];
+  const text = checkUpLines({ ...NO_FINDINGS, backups }).join();
+  expect(text).toMatch(/Version 1 opens instead, with the secrets, words and heirs.*wardkeep renew/);
+  expect(text).not.toContain('LOST: ');
+});
+
+it.each([
+  [{ isRecoverable: true }, undefined],
+  [{ isRecoverable: false, deletedFrom: 1 }, undefined],
+  [{ isRecoverable: false, takenOver: { at: 1 } }, undefined],
+  [{ isRecoverable: false }, 'STATUS_UNKNOWN'],
+  [{ isRecoverable: false, isLost: true }, 'BACKUP_NOT_HELD'],
+  [{ isRecoverable: true, hasForgottenChange: true }, 'BACKUP_NOT_HELD'],
+])('ends a check-up that finds %j with the error %s', (health, code) => {
+  expect(findShortageError([{ takenOver: null, ...health } as never])?.code).toBe(code);
 });
 
 it('tells the owner to recover again if the guardians have forgotten her recovery', () => {

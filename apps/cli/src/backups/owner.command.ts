@@ -19,7 +19,7 @@ import { LIMITS, verificationWords } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';
-import { defineCommand, type Session } from '../command/define-command.js';
+import { defineCommand, failingWith, type Session } from '../command/define-command.js';
 import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';
 import { failureOf } from '../command/failure.js';
 import { formatDuration, formatTime } from '../terminal/time.js';
@@ -31,6 +31,7 @@ import { addAnswerCommand } from './answer.command.js';
 import { askingAboutClaims } from './open-claims.js';
 import { addEraseCommand } from './erase.command.js';
 import { addRehearseCommand } from './rehearse.command.js';
+import { findShortageError } from './shortage.view.js';
 import { addTestPhraseCommand } from './test-phrase.command.js';
 import { chooseClaim, MIN_ID_PREFIX, vetoEach, vetoLines } from './veto-claim.js';
 import { fetchUnrestored, unrestoredLines } from './unrestored.js';
@@ -43,7 +44,7 @@ export function addOwnBackupCommands(program: Command, session: Session): void {
   defineCommand(program, session, {
     usage: 'check-up',
     summary: 'verify that every guardian holds its part, and check for claims',
-    help: 'It first finishes any enrolment or renewal of the last four weeks that waited for an unreachable guardian.',
+    help: 'It first finishes any enrolment or renewal of the last four weeks that waited for an unreachable guardian. It fails if guardians have lost a backup or its last change, or if too few prove that they hold it.',
     options: { ...STATE_OPTION },
     schema: z.strictObject({ state: stateField }),
     async run(call) {
@@ -74,11 +75,7 @@ export function addOwnBackupCommands(program: Command, session: Session): void {
         ...(await unwarnedLines(state, found)),
         ...unrestoredLines(unrestored, 'See what is left'),
       ];
-      const unknownClaims = findUnknownClaimsError(found);
-      if (unknownClaims === null) return { json: view, text };
-      const { code, message } = unknownClaims;
-      call.report({ json: { ...view, ok: false, code, message }, text });
-      throw unknownClaims;
+      return failingWith(call, { json: view, text }, findUnknownClaimsError(found) ?? findShortageError(found.backups));
     },
   });
 

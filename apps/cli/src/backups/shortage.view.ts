@@ -1,12 +1,25 @@
 import type { BackupHealth } from '@wardkeep/client/internal';
+import { CliError } from '../command/cli-error.js';
 import { NO_SPARE } from './no-spare.js';
 
-type Holding = Pick<BackupHealth, 'backupId' | 'isLost' | 'isRecoveryForgotten' | 'hasNoSpare'> &
+type Holding = Pick<BackupHealth, 'backupId' | 'isLost' | 'olderVersion' | 'isRecoveryForgotten' | 'hasNoSpare'> &
   Record<'recoverable' | 'underHeld', boolean>;
+
+/** Why guardians do not hold what this device has saved with them; null if they do. */
+export function findShortageError(backups: readonly BackupHealth[]): CliError | null {
+  if (backups.some(({ isLost, hasForgottenChange }) => isLost ?? hasForgottenChange))
+    return new CliError('BACKUP_NOT_HELD', 'the guardians have lost a backup, or its last change');
+  const kept = backups.filter(
+    (each) => (each.takenOver ?? each.deletedFrom ?? each.replacedBy ?? each.isErased) === undefined,
+  );
+  return kept.every(({ isRecoverable }) => isRecoverable)
+    ? null
+    : new CliError('STATUS_UNKNOWN', 'too few guardians have proven that they hold a backup');
+}
 
 /** What to do about a backup that not every guardian holds. */
 export function shortageLines(holding: Holding): string[] {
-  const { backupId, isLost, isRecoveryForgotten, recoverable, underHeld, hasNoSpare } = holding;
+  const { backupId, isLost, olderVersion, isRecoveryForgotten, recoverable, underHeld, hasNoSpare } = holding;
   if (isRecoveryForgotten === true)
     return [
       '  RECOVERY FORGOTTEN: the guardians restored their nodes from files older than your recovery.',
@@ -16,7 +29,9 @@ export function shortageLines(holding: Holding): string[] {
     ];
   if (isLost === true)
     return [
-      '  LOST: too few guardians still hold their part of this version. An older version may remain.',
+      olderVersion === undefined
+        ? '  LOST: too few guardians still hold their part of this version.'
+        : `  OLDER VERSION: the guardians lost this version. Version ${String(olderVersion)} opens instead, with the secrets, words and heirs of its time.`,
       `  Keep your secret safe, and save it again now: wardkeep renew --backup=${backupId}`,
       '  It cannot compare with the lost version, so give it every secret and confirm (in a script: --accept-loss).',
       '  If the guardians then refuse it, they have forgotten this device, and it cannot see or stop a claim.',

@@ -3,12 +3,12 @@ import type { Command } from 'commander';
 import { z } from 'zod';
 import { CONDITIONS_OPTION } from '../backups/choose-conditions.command.js';
 import { CliError } from '../command/cli-error.js';
-import { defineCommand, type Session } from '../command/define-command.js';
+import { defineCommand, failingWith, type Session } from '../command/define-command.js';
 import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';
 import { defineJoin } from '../inheritance/join-claim.command.js';
 import { runRecover } from '../release/recover.js';
-import { statusAndSend, waitForRelease } from '../release/wait-for-release.js';
-import { claimStatusLines, isReleasable } from './claim.view.js';
+import { findWaitError, statusAndSend, waitForRelease } from '../release/wait-for-release.js';
+import { claimStatusLines } from './claim.view.js';
 import { defineAddEvidence } from './evidence.command.js';
 import { defineOpen } from './open.command.js';
 import { chooseSpelling, linesBeside } from './spellings.js';
@@ -29,7 +29,7 @@ export function addClaimCommands(program: Command, session: Session): void {
     options: {
       ...STATE_OPTION,
       ...CLAIM_OPTION,
-      '--wait': 'wait until the secret can be recovered or the claim closes',
+      '--wait': 'wait until the secret can be recovered; fails if waiting cannot bring that about',
       '--words': 'print only the six words',
       '--restore-will <id>':
         'take over a will whose deletion guardians have overridden; its heirs can then inherit it again',
@@ -51,10 +51,9 @@ export function addClaimCommands(program: Command, session: Session): void {
         wait ? waitForRelease(context, claim) : statusAndSend(context, claim),
       );
       const others = await withDevice(call, state, (context) => linesBeside(context, report.claimId));
-      return {
-        json: { ...report, releasable: isReleasable(report) },
-        text: words ? [report.words.join(' ')] : [...claimStatusLines(report), ...others],
-      };
+      const json = { ...report, releasable: report.outlook === 'ready' };
+      const text = words ? [report.words.join(' ')] : [...claimStatusLines(report), ...others];
+      return failingWith(call, { json, text }, wait ? findWaitError(report) : null);
     },
   });
 

@@ -2,6 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import {
   ClaimClosedError,
   NotApprovedError,
+  opensNow,
   SeveralVersionsError,
   type ClaimedBackupStatus,
   type ClaimStatusReport,
@@ -27,6 +28,7 @@ const linesWith = (fields: Partial<ClaimStatusReport>): string => {
   const report = {
     words: [],
     sent: null,
+    outlook: 'waiting',
     status: 'approved',
     approvals: [],
     rejections: [],
@@ -38,7 +40,8 @@ const linesWith = (fields: Partial<ClaimStatusReport>): string => {
   const evidence = { documents: [], admittedBy: [] };
   return claimStatusLines({ ...report, evidence, backups: [], ...fields } as unknown as ClaimStatusReport).join('\n');
 };
-const linesOf = (...backups: ClaimedBackupStatus[]): string => linesWith({ backups });
+const linesOf = (...backups: ClaimedBackupStatus[]): string =>
+  linesWith({ backups, outlook: backups.some(opensNow) ? 'ready' : 'waiting' });
 
 describe('when a claim is shown', () => {
   it.each([
@@ -59,18 +62,17 @@ describe('when a claim is shown', () => {
   );
 
   it.each([
-    ['the wait is over', -60_000, [1, 2], /NO BACKUP.*restore/],
-    ['the wait still runs', 3_600_000, [1, 2], /Next: wait/],
-    ['too few guardians respond', -60_000, [1], /Next: wait/],
-  ])('with no backup listed, says whether to wait if %s', (_, leftMs, responders, advice) => {
-    const guardians = responders.map((index) => ({ index, outcome: 'ok' as const }));
-    expect(linesWith({ delayEndsAt: Date.now() + leftMs, guardians, approvalsNeeded: 2 })).toMatch(advice);
+    ['not-found', /NO BACKUP.*restore/],
+    ['waiting', /Next: wait/],
+    ['unknown', /UNKNOWN what opens now/],
+    ['locked', /no guesses are left/],
+  ] as const)('gives the next step of the outlook %s', (outlook, advice) => {
+    expect(linesWith({ outlook })).toMatch(advice);
   });
 
-  it("judges the end of the wait by the guardians' time if the device's clock is ahead", () => {
-    const guardians = [1, 2].map((index) => ({ index, outcome: 'ok' as const }));
-    const report = { delayEndsAt: Date.now() - 60_000, guardians, approvalsNeeded: 2 };
-    expect(linesWith({ ...report, clockCorrectedMs: 86_400_000 })).toContain('Next: wait');
+  it('offers no recovery of a backup that was vetoed after its release', () => {
+    const backups = [{ ...version(1, 1, true), status: 'vetoed' as const }];
+    expect(linesWith({ status: 'released', outlook: 'stopped', backups })).toMatch(/: vetoed.*\nNext: if someone else/);
   });
 
   it('asks for more approvals, and gives no date, while no backup has all that it needs', () => {
@@ -159,7 +161,15 @@ describe('when the claimant has to name a version', () => {
 describe('when heirs claim', () => {
   const about = { backupId: 'b', committedAt: 0, joined: null, together: null };
   const linesFor = (...heirs: object[]): string => {
-    const report = { claimId: 'c', words: [], sent: null, status: 'approved', approvals: [1], rejections: [] };
+    const report = {
+      claimId: 'c',
+      words: [],
+      sent: null,
+      status: 'approved',
+      outlook: 'waiting',
+      approvals: [1],
+      rejections: [],
+    };
     const rest = {
       delayEndsAt: null,
       culprits: [],
@@ -223,7 +233,7 @@ describe('when an approved claim can open nothing', () => {
     ['left-behind', 'share files'],
     ['after-release', 'open a new claim'],
   ])('gives the advice for “%s”, instead of waiting or checking the name', (reason, advice) => {
-    const text = textOf({ unavailable: [{ backupId: 'b', reason }] });
+    const text = textOf({ outlook: 'stopped', unavailable: [{ backupId: 'b', reason }] });
     expect(text).toContain(advice);
     expect(text).not.toContain('Next: wait');
     const { code, extras } = failureOf(
@@ -240,7 +250,7 @@ describe('when an approved claim can open nothing', () => {
     [{ status: 'ready', deletedAt: 1 }, false],
   ])('suggests `claim recover` if the last unfinished item is %j: %s', (item, isSuggested) => {
     const items = [{ status: 'restored', isFinished: true }, item];
-    const text = textOf({ status: 'released', backups: [version(1, 1, true)], items });
+    const text = textOf({ status: 'released', outlook: 'ready', backups: [version(1, 1, true)], items });
     expect(text).toContain(isSuggested ? 'Next: wardkeep claim recover' : 'Next: follow the advice above.');
   });
 
@@ -249,7 +259,8 @@ describe('when an approved claim can open nothing', () => {
       { ...version(2, 1, false), isVoid: true },
       { ...version(1, 1, false), status: 'released' },
     ];
-    const next = (...items: object[]) => textOf({ status: 'released', backups, items }).split('\n').at(-1);
+    const next = (...items: object[]) =>
+      textOf({ status: 'released', outlook: 'ready', backups, items }).split('\n').at(-1);
     expect(next({ status: 'restored' })).toContain('Next: wardkeep check-up');
     expect(next({ status: 'restored' }, { status: 'waiting' })).toBe('Next: follow the advice above.');
   });

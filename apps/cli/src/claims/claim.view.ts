@@ -1,5 +1,4 @@
 import {
-  isKnownEmpty,
   mayBeBlockedByRejection,
   type ClaimedBackupStatus,
   type ClaimStatusReport,
@@ -31,17 +30,6 @@ export function describeReason(reason: VoteReason): string {
   if (why === 'met-alive')
     return 'guardians met this person alive after the claim was opened (for a later death or a namesake, open a new claim)';
   return text === null ? REASONS[kind] : `${REASONS[kind]} ("${text}")`;
-}
-
-export function isReleasable({ backups }: ClaimStatusReport): boolean {
-  return backups.some(({ status }) => status === 'releasable' || status === 'released');
-}
-
-/** Whether every backup found is unavailable or needs a new claim. */
-export function isWaitingFutile({ backups, heirs, unavailable = [] }: ClaimStatusReport): boolean {
-  const items = heirs ?? [];
-  if (backups.length > 0 || items.length + unavailable.length === 0) return false;
-  return items.every(({ missing, claimAgainAt }) => missing === 'EXECUTOR_NOT_NAMED' && claimAgainAt !== undefined);
 }
 
 /** The status of a claim, and the next step. */
@@ -163,34 +151,39 @@ function nextStep(report: ClaimStatusReport): string {
     return 'Next: wardkeep check-up, which says whether a restored backup still needs its conditions chosen or a renewal.';
   const hasToChoose =
     !report.backups.some(({ isMeant }) => isMeant) || new Set(left.map(({ madeBy }) => madeBy)).size > 1;
-  if (isReleasable(report)) {
+  if (report.outlook === 'ready') {
     if (items.length > 0 && openable(report).every(({ status }) => status === 'restored'))
       return 'Next: follow the advice above.';
     if (report.heirs !== null) return `Next: wardkeep claim recover${hasToChoose ? ' --backup ID' : ''} --out F`;
     return `Next: wardkeep claim recover${hasToChoose ? ' --backup ID' : ''} --memorable-file F ${items.length > 1 ? '--all --out FOLDER' : '--out F'}`;
   }
-  if (isWaitingFutile(report)) return 'Next: follow the advice above. This claim can open nothing now.';
+  if (report.outlook === 'locked') return 'Next: no guesses are left. Ask your guardians to add some.';
+  if (report.outlook === 'unknown' && report.status !== 'open')
+    return 'UNKNOWN what opens now, because too few guardians could say. Next: try again; if that lasts, call them.';
+  if (isClosedStatus(report.status))
+    return 'This claim is closed. If you are the owner, open a new one and talk to the guardians.';
   if (report.heirs?.some(({ missing }) => missing === 'JOINS_TOO_FEW') === true)
     return `Next: each other heir joins from their own device: wardkeep claim join TARGET ${report.claimId}`;
   if (report.status === 'open') return 'Next: meet the remaining guardians, and read them the six words.';
-  if (report.status === 'approved' && report.heirs?.length === 0)
+  if (report.status === 'approved' && report.heirs?.length === 0 && report.unavailable === undefined)
     return report.unconfirmedNames === undefined
       ? 'Next: check again in a minute. If nothing is found, open a new claim with any other name of the deceased (--other-name-file).'
       : 'Next: prove the other name to the guardians. You need no new claim.';
-  if (report.status === 'approved') return approvedStep(report);
-  return 'This claim is closed. If you are the owner, open a new one and talk to the guardians.';
+  return approvedStep(report);
 }
 
 function approvedStep(report: ClaimStatusReport): string {
-  const { heirs, backups, approvalsNeeded, clockCorrectedMs = 0 } = report;
+  const { heirs, backups, outlook } = report;
   // Waiting ends neither a veto nor a dispute that has no date.
-  if (heirs?.every(({ missing, dispute }) => missing === 'CLAIM_VETOED' && dispute === undefined) === true)
-    return `Next: ${VETO_STEP}`;
+  const stops = heirs?.map(({ missing, dispute }) => missing === 'CLAIM_VETOED' && dispute === undefined);
+  const vetoes = stops ?? backups.map(({ status, dispute }) => status === 'vetoed' && dispute === undefined);
+  if (vetoes.length > 0 && vetoes.every(Boolean)) return `Next: ${VETO_STEP}`;
   if ([...backups, ...(heirs ?? [])].some(({ dispute }) => dispute?.endsAt === null))
     return `Next: keep this claim. If a disputed backup is meant for you, ${disputeStep({ endsAt: null })}.`;
   if (needMoreApprovals(backups))
     return "Next: meet more guardians. The backup's conditions ask for more approvals, and its wait begins only then.";
-  return heirs === null && isKnownEmpty(report, Date.now() - clockCorrectedMs, approvalsNeeded)
-    ? `NO BACKUP was found under this identity. ${NO_BACKUP_ADVICE}`
-    : 'Next: wait. wardkeep claim status --wait returns when you can recover.';
+  if (outlook === 'not-found') return `NO BACKUP was found under this identity. ${NO_BACKUP_ADVICE}`;
+  return outlook === 'waiting'
+    ? 'Next: wait. wardkeep claim status --wait returns when you can recover.'
+    : 'Next: follow the advice above. This claim can open nothing now.';
 }

@@ -30,6 +30,16 @@ export const CLI_ERROR_CODES = Object.freeze({
   AMBIGUOUS: EXIT.usage,
   /** Too few guardians responded to tell whether a backup has been claimed. */
   CLAIMS_UNKNOWN: EXIT.tooFewGuardians,
+  /** `claim status --wait` has outlasted every wait, and the claim still needs guardians or heirs. */
+  NOT_READY: EXIT.notApproved,
+  /** Too few guardians could say whether a backup opens. */
+  STATUS_UNKNOWN: EXIT.tooFewGuardians,
+  /** `claim status --wait` found a backup whose guesses are used up. */
+  NO_GUESSES_LEFT: EXIT.locked,
+  /** `claim status --wait` found that the claim is stopped, or that its backup is lost or does not exist. `outlook` says which. */
+  NOTHING_OPENS: EXIT.refused,
+  /** `check-up` found that guardians have lost a backup, or its last change. */
+  BACKUP_NOT_HELD: EXIT.failed,
   /** `rehearse` tested nothing, because the version's wrong guesses are used up. */
   REHEARSALS_USED_UP: EXIT.locked,
   /** The guardians reject this machine's signatures because its clock is wrong. */

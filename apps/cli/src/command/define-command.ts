@@ -38,6 +38,17 @@ export interface Call<O> {
   readonly report: (outcome: CommandOutcome) => void;
 }
 
+/** The outcome of a command whose findings can be a failure. With an error, it prints them all the same, and then throws. */
+export function failingWith(
+  call: Pick<Call<unknown>, 'report'>,
+  { json, text }: CommandOutcome,
+  error: CliError | null,
+): CommandOutcome {
+  if (error === null) return { json, text };
+  call.report({ json: { ...json, ok: false, code: error.code, message: error.message }, text });
+  throw error;
+}
+
 interface CommandSpec<O> {
   /** Name and arguments, as in `show <claim>`. */
   readonly usage: string;

@@ -1,6 +1,7 @@
 import {
   claimStatus,
   openItems,
+  opensNow,
   recallGuess,
   recover,
   WrongMemorableError,
@@ -37,7 +38,7 @@ export async function recoverAll(
   const { claimId, backups, heirs, awaitedGuardians } = await withDevice(call, state, (context) =>
     claimStatus(context, claim),
   );
-  const ready = backups.filter(({ status }) => status === 'releasable' || status === 'released');
+  const ready = backups.filter(opensNow);
   const needed = (['phrase', 'memorable'] as const).find((kind) => ready.some(({ unlock }) => unlock === kind));
   const items = ready.filter(({ unlock }) => unlock === needed || unlock === 'quorum');
   const input = needed === undefined ? null : { claimId, memorable: await ask() };

@@ -1,7 +1,6 @@
 import { claimStatus, sendEvidence, type ClaimStatusReport, type ClientContext } from '@wardkeep/client/internal';
 import { LIMITS } from '@wardkeep/protocol/internal';
 import { CliError } from '../command/cli-error.js';
-import { isReleasable, isWaitingFutile } from '../claims/claim.view.js';
 import { chooseSpelling } from '../claims/spellings.js';
 
 const MIN_POLL_MS = 500;
@@ -38,14 +37,35 @@ export async function waitForRelease(context: ClientContext, claimId: string | u
   }
 }
 
+const FAILURES = {
+  waiting: ['NOT_READY', 'every wait is over, but the claim still needs something from guardians or heirs'],
+  unknown: ['STATUS_UNKNOWN', 'too few guardians could say whether the backup opens'],
+  locked: ['NO_GUESSES_LEFT', 'the guesses at the backup are used up'],
+  stopped: ['NOTHING_OPENS', 'the claim is stopped, and opens nothing'],
+  lost: ['NOTHING_OPENS', 'too few guardians hold the backup intact'],
+  'not-found': ['NOTHING_OPENS', 'guardians have no backup under the claimed identity'],
+} as const;
+
+/** Why a wait has ended with nothing to open; null if it has succeeded. */
+export function findWaitError({ outlook }: ClaimStatusReport): CliError | null {
+  if (outlook === 'ready' || outlook === 'finished') return null;
+  const [code, message] = FAILURES[outlook];
+  return new CliError(code, message);
+}
+
 /** Milliseconds until the next poll, or null to stop. */
 export function pauseBefore(report: ClaimStatusReport, now: number): number | null {
-  if (isReleasable(report) || isWaitingFutile(report) || !['open', 'approved'].includes(report.status)) return null;
+  if (report.outlook !== 'waiting' && report.outlook !== 'unknown') return null;
   const forHeirs = (report.heirs ?? []).map(({ at }) => at);
-  const ends = [report.delayEndsAt, ...report.backups.map(({ releasableAt }) => releasableAt), ...forHeirs];
+  const ends = [
+    report.delayEndsAt,
+    report.dispute?.endsAt,
+    ...report.backups.map(({ releasableAt }) => releasableAt),
+    ...forHeirs,
+  ];
   const last = Math.max(...ends.map((end) => end ?? 0));
   if (last === 0) return MAX_POLL_MS / 10;
-  // The claim is approved and every delay is over, so there is no backup under this identity.
+  // Every wait is over, so only people can move the claim on.
   if (now > last + GRACE_MS) return null;
   return Math.min(MAX_POLL_MS, Math.max(MIN_POLL_MS, last - now));
 }

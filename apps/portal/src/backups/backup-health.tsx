@@ -52,7 +52,9 @@ export function BackupHealthList(props: {
       </ul>
       {health.isRecoverable ? null : (
         <Alert color="red" variant="light" mt="sm" icon={<Icon name="warning" />}>
-          {t(health.isLost === true ? 'health.lost' : 'health.notRecoverable')}
+          {health.isLost === true
+            ? `${t(health.olderVersion === undefined ? 'health.noneOlder' : 'health.older')} ${t('health.lost')}`
+            : t('health.notRecoverable')}
         </Alert>
       )}
       {health.isRecoverable && health.isUnderHeld ? (

@@ -15,7 +15,7 @@ import { StorageWarning } from '../shell/storage-warning.js';
 import { Waiting } from '../shell/waiting.js';
 import { AwaitedNotice } from './awaited-notice.js';
 import { ClaimDocuments } from './claim-documents.js';
-import { claimStage, type ClaimStage, isStoppedByRefusal, lastKnownStage, waitEndsAt } from './claim-stage.js';
+import { claimStage, type ClaimStage, lastKnownStage, waitEndsAt } from './claim-stage.js';
 import { type ClaimStep, claimTimeline } from './claim-timeline.js';
 import { EndClaim } from './end-claim.js';
 import type { ChosenDocument } from './evidence-field.js';
@@ -33,7 +33,7 @@ import { ReplacedNotice } from './replaced-notice.js';
 import { StaleStatusNotice } from './stale-status-notice.js';
 import { useAnswered } from './stored-answers.js';
 import { opensWithNewClaim, UnavailableNotice } from './unavailable-notice.js';
-import { useClaimStatus, reportedAt } from './use-claim-status.js';
+import { useClaimStatus } from './use-claim-status.js';
 import { useDisputeStep } from './use-dispute-step.js';
 import { VoteList, VoteProgress } from './vote-progress.js';
 import { OtherSpellings } from './other-spellings.js';
@@ -129,7 +129,6 @@ export default function ClaimPage(): React.JSX.Element {
   );
   // Held here because the page below remounts at each stage.
   const [documents, setDocuments] = useState<readonly ChosenDocument[]>([]);
-  const [refused, setRefused] = useState<string | null>(null);
   const claim = overview.data?.claims.find((each) => each.claimId === claimId);
   const { status, refresh } = useClaimStatus(claimId, claim !== undefined && !isOfHeirs(claim) && opened === null);
   const report = useAnswered(status.data);
@@ -146,14 +145,8 @@ export default function ClaimPage(): React.JSX.Element {
     federation,
     onOpened: (first: Opened) => setOpened({ first, claim, federation }),
     onCounted: refresh,
-    onVetoed: setRefused,
   };
-  const reported =
-    report === undefined
-      ? lastKnownStage(claim.status)
-      : claimStage(report, reportedAt(status), federation.size.approvalThreshold);
-  const isStopped = report !== undefined && refused !== null && isStoppedByRefusal(report, refused);
-  const stage = reported === 'memorable' && isStopped ? 'vetoed' : reported;
+  const stage = report === undefined ? lastKnownStage(claim.status) : claimStage(report);
   const endsAt = report === undefined ? null : waitEndsAt(report);
   const { wills = [], progress, awaitedGuardians } = report ?? {};
   const unavailable = progress?.unavailable ?? report?.unavailable;
@@ -246,7 +239,7 @@ export default function ClaimPage(): React.JSX.Element {
           />
         ) : null}
         {stage === 'votes' || stage === 'rejected' ? null : (
-          <details className="ward-details" open={stage === 'unavailable' || stage === 'disputed'}>
+          <details className="ward-details" open={['unavailable', 'disputed', 'unknown'].includes(stage)}>
             <summary>{t('votes.title')}</summary>
             <GuardianContacts federation={federation} />
           </details>

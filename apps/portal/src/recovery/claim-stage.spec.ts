@@ -9,26 +9,23 @@ import {
   openedBefore,
   preselectedBackup,
   waitEndsAt,
-  isStoppedByRefusal,
 } from './claim-stage.js';
 
 const backup = (status: ClaimedBackupStatus['status'], committedAt = 1, releasableAt: number | null = null) =>
   ({ status, committedAt, releasableAt }) as ClaimedBackupStatus;
-const NOW = 20_000;
-const ok = { outcome: 'ok' };
 const report = (status: ClaimStatusReport['status'], ...backups: ClaimedBackupStatus[]) =>
-  ({ status, backups, delayEndsAt: 9, approvalsNeeded: 2, guardians: [ok, ok] }) as unknown as ClaimStatusReport;
+  ({ status, backups, delayEndsAt: 9, outlook: 'waiting' }) as unknown as ClaimStatusReport;
 
 describe('when a claimant returns to a claim', () => {
   it('waits for votes, then for the delay, then asks for the memorable information', () => {
-    expect(claimStage(report('open'), NOW)).toBe('votes');
-    expect(claimStage(report('approved', backup('waiting')), NOW)).toBe('delay');
-    expect(claimStage(report('approved', backup('waiting'), backup('releasable')), NOW)).toBe('memorable');
-    expect(claimStage(report('released', backup('released')), NOW)).toBe('memorable');
+    expect(claimStage(report('open'))).toBe('votes');
+    expect(claimStage(report('approved', backup('waiting')))).toBe('delay');
+    expect(claimStage(report('approved', backup('waiting'), backup('releasable')))).toBe('memorable');
+    expect(claimStage(report('released', backup('released')))).toBe('memorable');
   });
 
   it.each(['vetoed', 'rejected', 'withdrawn', 'expired'] as const)('has the stage %s', (status) => {
-    expect(claimStage(report(status, backup('releasable')), NOW)).toBe(status);
+    expect(claimStage(report(status, backup('releasable')))).toBe(status);
   });
 
   it('asks for no meeting on a claim that was last seen approved or closed', () => {
@@ -37,18 +34,17 @@ describe('when a claimant returns to a claim', () => {
   });
 
   it('has the stage vetoed only if every backup is vetoed', () => {
-    expect(claimStage(report('approved', backup('vetoed')), NOW)).toBe('vetoed');
-    expect(claimStage(report('approved', backup('vetoed'), backup('waiting')), NOW)).toBe('delay');
+    expect(claimStage(report('approved', backup('vetoed')))).toBe('vetoed');
+    expect(claimStage(report('approved', backup('vetoed'), backup('waiting')))).toBe('delay');
   });
 
-  it('reports no backup only after the waiting period, and only if a quorum responded', () => {
-    const empty = report('approved');
-    expect(claimStage(empty, NOW)).toBe('nothing-found');
-    expect(claimStage(empty, 9)).toBe('delay');
-    expect(claimStage({ ...empty, delayEndsAt: null }, NOW)).toBe('delay');
-    expect(claimStage({ ...empty, guardians: empty.guardians.slice(1) }, NOW)).toBe('delay');
-    // Approved by two, before a reshare raised the quorum to three.
-    expect(claimStage(empty, NOW, 3)).toBe('delay');
+  it.each([
+    ['not-found', 'nothing-found'],
+    ['waiting', 'delay'],
+    ['unknown', 'unknown'],
+    ['lost', 'unavailable'],
+  ] as const)('shows the outlook %s of an empty list as %s', (outlook, stage) => {
+    expect(claimStage({ ...report('approved'), outlook })).toBe(stage);
   });
 
   it('offers the newest backup first, and only those that can be opened', () => {
@@ -115,17 +111,7 @@ describe('when a text could be for either of two backups', () => {
 
 it('calls a claim disputed if only a stolen key stops it', () => {
   const dispute = { endsAt: null };
-  expect(claimStage({ ...report('vetoed'), dispute }, NOW)).toBe('disputed');
-  expect(claimStage({ ...report('approved', backup('vetoed')), dispute }, NOW)).toBe('disputed');
-  expect(claimStage({ ...report('expired'), dispute }, NOW)).toBe('expired');
-});
-
-it('takes a refusal for a veto on all backups of that key, and on no other', () => {
-  const madeBy = (...keys: string[]) => {
-    const backups = keys.map((_, at) => ({ backupId: String(at), status: 'released' }));
-    const items = keys.map((key, at) => ({ backupId: String(at), madeBy: key }));
-    return { backups, items } as unknown as Parameters<typeof isStoppedByRefusal>[0];
-  };
-  expect(isStoppedByRefusal(madeBy('hers', 'hers'), '0')).toBe(true);
-  expect(isStoppedByRefusal(madeBy('hers', 'other'), '0')).toBe(false);
+  expect(claimStage({ ...report('vetoed'), dispute })).toBe('disputed');
+  expect(claimStage({ ...report('approved', backup('vetoed')), dispute })).toBe('disputed');
+  expect(claimStage({ ...report('expired'), dispute })).toBe('expired');
 });

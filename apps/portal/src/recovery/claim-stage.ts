@@ -1,9 +1,9 @@
-import { isKnownEmpty, type ClaimedBackupStatus, type ClaimStatusReport } from '@wardkeep/client/internal';
+import { opensNow, type ClaimedBackupStatus, type ClaimStatusReport } from '@wardkeep/client/internal';
 import type { DeviceOverview } from '@wardkeep/client/browser';
 import { type ClaimStatus, type ClosedStatus, isClosedStatus } from '@wardkeep/protocol/internal';
 
 /**
- * `unknown`: the claim was approved, and the guardians have not yet said where it stands now.
+ * `unknown`: the claim was approved, and too few guardians have said where it stands now.
  * `items`: nothing of hers is to be opened now, but there are wills or restored backups to report on.
  */
 export type ClaimStage =
@@ -17,35 +17,18 @@ export type ClaimStage =
   | 'disputed'
   | ClosedStatus;
 
-const isOpen = ({ status }: ClaimedBackupStatus): boolean => status === 'releasable' || status === 'released';
-
-/**
- * @param now - when the report was fetched, in milliseconds since 1970
- * @param quorum - q of the current config; the report has the q of the epoch in which the claim was approved
- */
-export function claimStage(report: ClaimStatusReport, now: number, quorum = report.approvalsNeeded): ClaimStage {
-  const { status, backups } = report;
+export function claimStage(report: ClaimStatusReport): ClaimStage {
+  const { status, backups, outlook } = report;
   const stopped = report.dispute === undefined ? 'vetoed' : 'disputed';
   if (isClosedStatus(status)) return status === 'vetoed' ? stopped : status;
   if (hasOwnToOpen(report)) return 'memorable';
   if ((report.progress?.restored ?? 0) > 0 || (backups.length === 0 && report.wills !== undefined)) return 'items';
-  if (backups.some(isOpen) && backupsToOpen(report).length === 0) return 'unavailable';
-  if (backups.some(isOpen)) return 'memorable';
+  if (backups.some(opensNow)) return backupsToOpen(report).length === 0 ? 'unavailable' : 'memorable';
   if (backups.length > 0 && backups.every((backup) => backup.status === 'vetoed')) return stopped;
   if (status === 'open') return 'votes';
-  if (backups.length === 0 && report.unavailable !== undefined) return 'unavailable';
-  return isKnownEmpty(report, now, quorum) ? 'nothing-found' : 'delay';
-}
-
-/**
- * Whether a veto on `refused` leaves nothing to open. Guardians still list a backup as `released` after a veto, so only their
- * refusal to open it again reveals the veto. It covers all backups of the same key.
- */
-export function isStoppedByRefusal(report: ClaimStatusReport, refused: string): boolean {
-  const { items = [] } = report;
-  const key = items.find(({ backupId }) => backupId === refused)?.madeBy;
-  const stopped = items.filter(({ madeBy }) => madeBy === key).map(({ backupId }) => backupId);
-  return backupsToOpen(report, [refused, ...stopped]).length === 0;
+  if (outlook === 'unknown') return 'unknown';
+  if (outlook === 'not-found') return 'nothing-found';
+  return outlook === 'waiting' ? 'delay' : 'unavailable';
 }
 
 /** The stage to show until guardians respond, from the status that they reported last. */
@@ -59,7 +42,7 @@ export function lastKnownStage(status: ClaimStatus): ClaimStage {
  * Only the right memorable information opens one.
  */
 export function openBackups({ backups }: Pick<ClaimStatusReport, 'backups'>): readonly ClaimedBackupStatus[] {
-  return backups.filter(isOpen).sort((a, b) => b.committedAt - a.committedAt);
+  return backups.filter(opensNow).sort((a, b) => b.committedAt - a.committedAt);
 }
 
 /** The {@link openBackups} that are not finished, expired or among the ids in `except`. */

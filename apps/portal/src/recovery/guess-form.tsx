@@ -1,5 +1,5 @@
 import { Alert, Checkbox, Radio, Stack, Text } from '@mantine/core';
-import type { ClaimClosedError, ClaimedBackupStatus, ClaimStatusReport } from '@wardkeep/client/internal';
+import type { ClaimedBackupStatus, ClaimStatusReport } from '@wardkeep/client/internal';
 import type { DeviceOverview, FederationView } from '@wardkeep/client/browser';
 import { errorCode, Form, Icon, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
@@ -75,12 +75,6 @@ function BackupChoice({ backups, owned, items, chosen, onChoose }: BackupChoiceP
 const hasOlderVersion = (backup: ClaimedBackupStatus | undefined, backups: readonly ClaimedBackupStatus[]): boolean =>
   backups.some(({ backupId, backupVersion }) => backupId === backup?.backupId && backupVersion < backup.backupVersion);
 
-function isVeto(error: unknown): boolean {
-  if (errorCode(error) !== 'CLAIM_CLOSED') return false;
-  const { status, dispute } = error as ClaimClosedError;
-  return status === 'vetoed' && dispute === undefined;
-}
-
 interface GuessFormProps {
   readonly claim: DeviceOverview['claims'][number];
   readonly owned: DeviceOverview['backups'];
@@ -91,15 +85,13 @@ interface GuessFormProps {
   readonly onOpened: (opened: Opened) => void;
   /** Called after a failed attempt, which may have used up a guess. */
   readonly onCounted: () => void;
-  /** Called if guardians refuse a backup because of a veto that is not disputed. */
-  readonly onVetoed?: (backupId: string) => void;
 }
 
 /** Asks for the memorable information, and shows the remaining guesses. */
 export function GuessForm(props: GuessFormProps): React.JSX.Element {
   const { t } = useTranslation();
   const task = useTask();
-  const { claim, federation, report, except = [], onOpened, onCounted, onVetoed } = props;
+  const { claim, federation, report, except = [], onOpened, onCounted } = props;
   const owned = restoredAmong(props.owned, report);
   const backups = backupsToOpen(report, except);
   const [chosen, setChosen] = useState<string | null>(null);
@@ -138,7 +130,6 @@ export function GuessForm(props: GuessFormProps): React.JSX.Element {
       } catch (error) {
         // The input stays in the field, so that the user can correct it.
         if (errorCode(error) === 'WRONG_MEMORABLE') tries.noteWrong(backup.manifestId, memorable);
-        if (isVeto(error)) onVetoed?.(backup.backupId);
         onCounted();
         throw error;
       }

@@ -7,7 +7,7 @@ import { Link, Navigate } from 'react-router';
 import { useTask } from '../device/use-task.js';
 import { claimStage, type ClaimStage, lastKnownStage } from './claim-stage.js';
 import { claimsBeside, openSpellings } from './spellings.js';
-import { useClaimStatus, reportedAt } from './use-claim-status.js';
+import { useClaimStatus } from './use-claim-status.js';
 import { fullName } from '../shell/full-name.js';
 
 function Name({ identity }: { readonly identity: IdentityInput }): React.JSX.Element {
@@ -53,7 +53,7 @@ function ClaimBeside({
   const task = useTask();
   const { status } = useClaimStatus(claim.claimId, true);
   const report = status.data;
-  const stage = report === undefined ? lastKnownStage(claim.status) : claimStage(report, reportedAt(status));
+  const stage = report === undefined ? lastKnownStage(claim.status) : claimStage(report);
   const isFound = report !== undefined && (report.backups.length > 0 || report.wills !== undefined);
   if (isHereEmpty && isFound && !isClosedStatus(report.status))
     return <Navigate replace to={`/claims/${claim.claimId}`} />;

@@ -11,7 +11,7 @@ const responders = ({ guardians }: PolledReport): number[] =>
 /** The items that a report mentions, and those whose wait it says is over. */
 function factsOf({ backups = [], wills = [], unavailable = [], heirs }: PolledReport): string[] {
   const listed = [...backups, ...wills, ...unavailable, ...(heirs ?? [])];
-  const settled = [...backups.filter(({ status }) => status !== 'waiting'), ...unavailable];
+  const settled = [...backups.filter(({ status }) => status !== 'waiting' && status !== 'unknown'), ...unavailable];
   return [...listed.map(({ backupId }) => backupId), ...settled.map(({ backupId }) => `${backupId} settled`)];
 }
 

@@ -17,7 +17,7 @@ import {
   suiteOf,
 } from '@wardkeep/protocol/internal';
 import { UnreachableError, type StoredBackup, type JoinedFederation, type Outcome } from '../core/index.js';
-import { closedVersionsOf } from './closed-versions.js';
+import { closedVersionsOf, olderVersionOf } from './closed-versions.js';
 import { mailSendersOf, takeOverOf } from './findings.js';
 import { hasForgottenChange, isRecoveryForgotten } from './forgotten-change.js';
 import { recoveryFindingsOf } from '../owner/health/open-choice.js';
@@ -99,7 +99,7 @@ export function assessBackups(
       ...overrideOf(backupId, reports, size.recoverThreshold),
       ...(hasNoSpare && { hasNoSpare }),
       ...(hasOtherPolicy && { hasOtherPolicy }),
-      ...(isLost && { isLost }),
+      ...(isLost && { isLost, ...olderVersionOf(stored, reports, size) }),
       ...(isLost && isRecoveryForgotten(stored, reports, federation.membership) && { isRecoveryForgotten: isLost }),
       ...(isBehind && { hasForgottenChange: isBehind }),
       ...(isKept && recoveryFindingsOf(backupId, [...responses.values()], size)),

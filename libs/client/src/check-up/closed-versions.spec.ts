@@ -1,8 +1,8 @@
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { cryptoReady } from '@wardkeep/crypto/internal';
-import type { BackupId, FederationSize } from '@wardkeep/protocol/internal';
+import { type BackupId, FederationSize } from '@wardkeep/protocol/internal';
 import { buildFederation } from '@wardkeep/testing';
-import { closedVersionsOf, type KeptReport } from './closed-versions.js';
+import { closedVersionsOf, olderVersionOf, type KeptReport } from './closed-versions.js';
 
 const backupId = 'A'.repeat(22) as BackupId;
 const deleted = { backupId, endsAt: 5 };
@@ -39,4 +39,15 @@ describe('with three of four guardians', () => {
     expect(closedVersionsOf(deleted, [moved, moved, moved, moved], size)).toEqual({});
     expect(closedVersionsOf({ backupId }, [EMPTY, EMPTY, EMPTY, EMPTY], size)).toEqual({});
   });
+});
+
+it.each([
+  ['three guardians offer it', 3, undefined, { olderVersion: 1 }],
+  ['only two hold it', 2, undefined, {}],
+  ['they know that it was replaced', 4, [{ backupId: 'b', upToVersion: 1 }], {}],
+])('names the version that opens in place of a lost one, or none, if %s', (_, holders, closed, expected) => {
+  const backups = [{ backupId: 'b', backupVersion: 1, status: 'committed', held: true }];
+  const reports = Array.from({ length: holders }, () => ({ health: { backups }, response: { closed } }));
+  const own = { backupId: 'b', backupVersion: 2 };
+  expect(olderVersionOf(own as never, reports as never, FederationSize.of(4, 3, 3))).toEqual(expected);
 });

@@ -1,5 +1,5 @@
 /** Tells from the guardians' reports what they still keep of a backup's deleted and replaced versions. */
-import type { CheckUpResponse, FederationSize } from '@wardkeep/protocol/internal';
+import type { Body, CheckUpResponse, FederationSize } from '@wardkeep/protocol/internal';
 import type { StoredBackup } from '../core/index.js';
 import type { BackupHealth } from '../owner/health/result.js';
 
@@ -7,6 +7,24 @@ import type { BackupHealth } from '../owner/health/result.js';
 export interface KeptReport {
   readonly health: { readonly backups: readonly { readonly backupId: string; readonly held: boolean }[] };
   readonly response: Pick<CheckUpResponse, 'closed' | 'takeOvers'>;
+}
+
+/** The version that t guardians offer to claims in place of this device's, because they know of no later one. */
+export function olderVersionOf(
+  own: Pick<StoredBackup, 'backupId' | 'backupVersion'>,
+  reports: readonly { readonly health: Pick<Body<'health'>, 'backups'>; readonly response: KeptReport['response'] }[],
+  size: FederationSize,
+): Pick<BackupHealth, 'olderVersion'> {
+  const offered = reports.flatMap(({ health, response }) => {
+    const closedUpTo = response.closed?.find(({ backupId }) => backupId === own.backupId)?.upToVersion ?? 0;
+    const versions = health.backups
+      .filter(({ backupId, status, held }) => backupId === own.backupId && status === 'committed' && held)
+      .map(({ backupVersion }) => backupVersion)
+      .filter((version) => version > closedUpTo && version < own.backupVersion);
+    return versions.length === 0 ? [] : Math.max(...versions);
+  });
+  const olderVersion = size.highestWithRecoverQuorum(offered);
+  return olderVersion === null ? {} : { olderVersion };
 }
 
 /**

@@ -28,7 +28,9 @@ import { summarizeClaim, type ClaimSummary } from './claim/claim-summary.js';
 import { disputeIn } from './claim/dispute.js';
 import { evidenceReport, type EvidenceReport } from './claim/documents.js';
 import { isFinished, isRecovery } from './claim/erased-secrets.js';
+import { outlookOf, type ClaimOutlook } from './claim/outlook.js';
 import { queryClaim, type AgreedBackup, type QueriedClaim } from './claim/query-claim.js';
+import { believedCount, type VersionStatus } from './claim/readiness.js';
 import {
   preferOwn,
   restoredEarlier,
@@ -51,7 +53,7 @@ export interface ClaimedBackupStatus extends ClaimableVersion {
   readonly backupId: string;
   /** True if `recover` picks this backup by default. False for all versions if only the owner can choose. */
   readonly isMeant: boolean;
-  readonly status: 'waiting' | 'releasable' | 'vetoed' | 'released';
+  readonly status: VersionStatus;
   /** Set if it is `vetoed` although the owner is not known to have vetoed. */
   readonly dispute?: Dispute;
   /** Time from which enough guardians may release it, in milliseconds since 1970. */
@@ -69,6 +71,8 @@ export interface ClaimedBackupStatus extends ClaimableVersion {
 
 /** Result of {@link claimStatus}. */
 export interface ClaimStatusReport extends ClaimSummary {
+  /** What the claim can open. With `unknown`, the rest of the report may be incomplete. */
+  readonly outlook: ClaimOutlook;
   /** Six verification words to read aloud to each guardian. */
   readonly words: readonly string[];
   /** The claimant details sent to guardians; null if the claim was stored without them. */
@@ -76,6 +80,8 @@ export interface ClaimStatusReport extends ClaimSummary {
   /** Time at which the delay ends on enough nodes, in milliseconds since 1970; null before the quorum certificate. */
   readonly delayEndsAt: number | null;
   readonly backups: readonly ClaimedBackupStatus[];
+  /** Whether q guardians list all that they have under the claimed name. Until then, more may appear. */
+  readonly isListed: boolean;
   /** What a recovery has restored and what is left. Absent for heirs, and while nothing is listed or restored. */
   readonly items?: readonly RestoreItem[];
   /** The totals of `items` and `wills`. Present whenever `items` is. */
@@ -93,9 +99,9 @@ export interface ClaimStatusReport extends ClaimSummary {
  *
  * @example
  * ```ts
- * const { approvals, approvalsNeeded, backups } = await claimStatus(context);
+ * const { approvals, approvalsNeeded, outlook } = await claimStatus(context);
  * console.log(`${approvals.length} of ${approvalsNeeded} approvals`);
- * const isReady = backups.some(({ status }) => status === 'releasable');
+ * const isReady = outlook === 'ready';
  * ```
  * @param claimId - defaults to the newest claim of this device
  * @throws InputError NOT_CLAIMED
@@ -121,15 +127,13 @@ export async function claimStatus(context: ClientContext, claimId?: string): Pro
   );
   rememberListed(context, claim.claimId, queried.backups);
   const { wills } = await settleWills(context, current, queried.responses);
-  const report = {
-    ...buildStatusReport(current, queried),
-    ...reportedCorrection(context, known),
-    ...(wills.length > 0 && { wills }),
-  };
+  const report = { ...buildStatusReport(current, queried, wills), ...reportedCorrection(context, known) };
   // A dispute is not stored, and `vetoed` without it would say that the owner has stopped the claim.
   const status = report.status === 'vetoed' && report.dispute !== undefined ? 'approved' : report.status;
   // Cached, so that an app can show the last known status before its first request.
-  if (status !== claim.stored.status) await changeClaim(context, claim.claimId, (stored) => ({ ...stored, status }));
+  const isNews =
+    status !== claim.stored.status && queried.responses.size >= believedCount(current.federation.config.size);
+  if (isNews) await changeClaim(context, claim.claimId, (stored) => ({ ...stored, status }));
   if (!isRecovery(known) || report.backups.length + wills.length + known.takeOvers.length === 0) return report;
   const [state, latest] = [await readState(context), await getStoredClaim(context, claim.claimId)];
   const held = restoredEarlier(state, latest, queried.backups);
@@ -148,14 +152,18 @@ export async function claimStatus(context: ClientContext, claimId?: string): Pro
 }
 
 /** @throws TooFewGuardiansError if there is no response; RefusedError if guardians agree on a rejection */
-export function buildStatusReport(claim: OpenedClaim, queried: QueriedClaim): ClaimStatusReport {
+export function buildStatusReport(
+  claim: OpenedClaim,
+  queried: QueriedClaim,
+  wills: readonly ClaimedWill[] = [],
+): ClaimStatusReport {
   const { size } = claim.federation.config;
   const summary = summarizeClaim(claim, queried);
   const ends = [...queried.responses.values()].map((response) => response.delayEndsAt);
   const backups = withoutExpired(queried.backups, summary.heirs);
-  const [selected, ...others] = selectBackup(preferOwn(claim.stored, backups), undefined, size);
+  const [selected, ...others] = selectBackup(preferOwn(claim.stored, backups), undefined);
   const { kind } = parseEnvelopeOf(claim.stored.claim, 'claim').body;
-  return {
+  const report = {
     ...summary,
     words: verificationWords(claim.claimId),
     sent: sentDetailsOf(claim.stored),
@@ -167,8 +175,13 @@ export function buildStatusReport(claim: OpenedClaim, queried: QueriedClaim): Cl
       unlock: unlockOf(kind, backup),
       isMeant: backup === selected && others.length === 0,
     })),
+    isListed: size.hasApprovalQuorum([...queried.responses].flatMap(([index, each]) => (each.isListed ? index : []))),
+    ...(wills.length > 0 && { wills }),
     evidence: evidenceReport(claim, queried),
   };
+  const resumable = claim.stored.attempts.filter(({ status, blind }) => status !== 'wrong' && blind !== null);
+  const ids = resumable.map(({ manifestId }) => manifestId);
+  return { ...report, outlook: outlookOf(report, queried.responses, size, ids) };
 }
 
 async function finishedReport(context: ClientContext, stored: StoredClaim): Promise<ClaimStatusReport> {
@@ -177,6 +190,8 @@ async function finishedReport(context: ClientContext, stored: StoredClaim): Prom
     ...{ approvals: [], rejections: [], decisions: [], backups: [], joins: [], guardians: [], culprits: [] },
     claimId: stored.claimId,
     status: 'released',
+    outlook: 'finished',
+    isListed: false,
     isFinished: true,
     words: verificationWords(stored.claimId),
     sent: sentDetailsOf(stored),
@@ -195,21 +210,11 @@ function unlockOf(kind: ClaimKind, { manifest }: AgreedBackup): ClaimedBackupSta
 }
 
 function statusOf(
-  { manifest, views }: AgreedBackup,
+  { manifest, views, status }: AgreedBackup,
   size: FederationSize,
 ): Pick<ClaimedBackupStatus, 'backupId' | 'status' | 'dispute' | 'releasableAt' | 'guessesLeft' | 'isOlder'> {
   const needed = size.approvalThreshold;
   const all = [...views.values()];
-  const count = (...statuses: ClaimedBackupStatus['status'][]): number =>
-    all.filter((view) => statuses.includes(view.status)).length;
-  const isReady = count('releasable', 'released') >= Math.min(needed, all.length);
-  const status = isReady
-    ? count('released') > 0
-      ? 'released'
-      : 'releasable'
-    : count('vetoed') >= Math.min(size.recoverThreshold, size.rejectionsToClose)
-      ? 'vetoed'
-      : 'waiting';
   const left = all.map((view) => Math.max(0, view.limit - view.lastAttempt));
   return {
     backupId: manifest.body.header.backupId,

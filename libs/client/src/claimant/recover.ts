@@ -11,7 +11,6 @@ import {
   type ManifestHeader,
   type StatementId,
 } from '@wardkeep/protocol/internal';
-import { federationTime } from '../core/clock-correction.js';
 import {
   ClaimClosedError,
   culpritsOf,
@@ -184,19 +183,10 @@ async function openInEpoch(
   wanted: string | undefined,
   memorable: string | null,
 ): Promise<OpenedInEpoch> {
-  const askedAt = context.clock.now();
   const querying = withProgress(context, 'query-claim', () => queryClaim(context, claim, enoughFor(claim)));
   const early = stretchEarly(context, claim, wanted, memorable);
   const { guess, hasOtherForm } = await querying
-    .then((queried) =>
-      makeGuess(
-        context,
-        claim,
-        chooseBackup(claim, queried, wanted, federationTime(context, claim.federation, askedAt)),
-        memorable,
-        early,
-      ),
-    )
+    .then((queried) => makeGuess(context, claim, chooseBackup(claim, queried, wanted), memorable, early))
     .finally(() => early?.discard());
   const queried = await querying;
   try {

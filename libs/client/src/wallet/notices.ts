@@ -52,6 +52,8 @@ type BackupNotice =
       guardians: number;
       isRecoverable: boolean;
       isLost?: true;
+      /** With `isLost`: this earlier version opens instead, with the secrets, words and heirs of its time. */
+      olderVersion?: number;
       /** A restore made the guardians forget that this device recovered it. Do not call it lost: she must restore it again. */
       isRecoveryForgotten?: true;
       wallet?: number;
@@ -144,8 +146,12 @@ export function checkUpNotices(
 }
 
 function healthNotices(health: BackupHealth, { endsAt }: StoredBackup, isHeard: boolean): BackupNotice[] {
-  const { healthy, guardians, isRecoverable, isLost, isRecoveryForgotten } = health;
-  const loss = { ...(isLost && { isLost }), ...(isRecoveryForgotten && { isRecoveryForgotten }) };
+  const { healthy, guardians, isRecoverable, isLost, olderVersion, isRecoveryForgotten } = health;
+  const loss = {
+    ...(isLost && { isLost }),
+    ...(olderVersion !== undefined && { olderVersion }),
+    ...(isRecoveryForgotten && { isRecoveryForgotten }),
+  };
   if (health.takenOver !== null) return [{ type: 'taken-over', at: health.takenOver.at }];
   if (endsAt === undefined && health.deletedFrom !== undefined) return [{ type: 'deleted' }];
   if (health.replacedBy !== undefined) return [{ type: 'replaced' }];

@@ -3,19 +3,23 @@ import type { ClaimStatusReport } from '../claimant/claim-status.js';
 import { restoreStepOf } from './restore-step.js';
 
 const NOW = 1_000_000;
-const OK = { outcome: 'ok' };
 const item = (status: string, more = {}) => ({ backupId: 'a', madeBy: 'her', status, releasableAt: NOW + 5, ...more });
 const saved = item('restored', { isFinished: true });
 
 it.each<[string, object, object]>([
   [
     'waits if fewer than q guardians report a rejection',
-    { status: 'rejected', guardians: [OK] },
+    { status: 'rejected', outlook: 'unknown' },
     { status: 'waiting' },
   ],
   ['stops if q report it', { status: 'rejected' }, { reason: 'rejected' }],
-  ['waits while only the device may have passed the delay', { delayEndsAt: NOW - 59_000 }, { status: 'waiting' }],
-  ['waits for backups that are not listed yet', { items: [saved], delayEndsAt: NOW + 9 }, { releasableAt: NOW + 9 }],
+  ['finds nothing once q guardians have listed all', {}, { reason: 'not-found' }],
+  ['waits while only the device has passed the delay', { isListed: false }, { status: 'waiting' }],
+  [
+    'waits for backups that are not listed yet',
+    { items: [saved], isListed: false, delayEndsAt: NOW + 9 },
+    { releasableAt: NOW + 9 },
+  ],
   ['waits for a longer delay', { items: [saved, item('waiting')] }, { releasableAt: NOW + 5 }],
   [
     'says whom it waits for, beside the lower bound',
@@ -63,7 +67,7 @@ it.each<[string, object, object]>([
   ],
   ['leaves two versions to the user', { items: [item('ready')], backups: [item(''), item('')] }, { status: 'choose' }],
 ])('%s', (_, report, step) => {
-  const approved = { status: 'approved', approvals: [1, 2], approvalsNeeded: 2, guardians: [OK, OK], delayEndsAt: 0 };
+  const approved = { status: 'approved', approvals: [1, 2], approvalsNeeded: 2, isListed: true, delayEndsAt: 0 };
   const whole = { ...approved, backups: [{ backupId: 'a' }], ...report } as unknown as ClaimStatusReport;
-  expect(restoreStepOf(whole, NOW)).toMatchObject(step);
+  expect(restoreStepOf(whole)).toMatchObject(step);
 });

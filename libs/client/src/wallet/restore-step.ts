@@ -1,5 +1,5 @@
 /** Derives the next step of a wallet's restore from the status of its claim. */
-import { addSeconds, isClosedStatus, isReached, LIMITS, earliest, latest } from '@wardkeep/protocol/internal';
+import { isClosedStatus, earliest, latest } from '@wardkeep/protocol/internal';
 import type { ClaimStatusReport } from '../claimant/claim-status.js';
 import type { RestoreItem } from '../claimant/claim/restore-progress.js';
 import type { Dispute } from '../core/index.js';
@@ -10,13 +10,11 @@ type Waiting = Omit<Extract<RestoreStep, { status: 'waiting' }>, 'releasableAt'>
 const canOpen = ({ status, isFinished }: RestoreItem): boolean =>
   status === 'ready' || (status === 'restored' && !isFinished);
 
-/**
- * @param askedAt - when the status was requested
- * @param left - the ids of backups that the user has left to another app
- */
-export function restoreStepOf(report: ClaimStatusReport, askedAt: number, left: readonly string[] = []): RestoreStep {
+/** @param left - the ids of backups that the user has left to another app */
+export function restoreStepOf(report: ClaimStatusReport, left: readonly string[] = []): RestoreStep {
   const {
     status,
+    outlook,
     approvalsNeeded,
     delayEndsAt,
     items = [],
@@ -32,17 +30,13 @@ export function restoreStepOf(report: ClaimStatusReport, askedAt: number, left: 
     approvalsNeeded,
     ...(awaitedGuardians && { awaitedGuardians }),
   } as const;
-  // Fewer than q guardians must not make her give up.
-  if (report.guardians.filter(({ outcome }) => outcome === 'ok').length < approvalsNeeded)
-    return { ...waiting, releasableAt: delayEndsAt };
+  if (outlook === 'unknown') return { ...waiting, releasableAt: delayEndsAt };
   if (status === 'vetoed' && dispute !== undefined) return stepOfDispute(dispute, report, waiting);
   if (isClosedStatus(status)) return { status: 'stopped', reason: status };
   const ready = findReadyStep({ ...report, items: items.filter(({ backupId }) => !left.includes(backupId)) });
   if (ready !== null) return ready;
-  const later = items.filter((item) => item.status === 'waiting');
-  // Guardians list backups only once the delay has ended by their own clocks.
-  const isListed = isReached(addSeconds(delayEndsAt, LIMITS.clockSkewSeconds), askedAt);
-  if (later.length > 0 || (!isListed && items.length + unavailable.length === 0)) {
+  const later = items.filter((item) => item.status === 'waiting' || item.status === 'unknown');
+  if (later.length > 0 || (!report.isListed && items.length + unavailable.length === 0)) {
     const times = later.length > 0 ? later.flatMap((item) => item.releasableAt ?? []) : [delayEndsAt ?? []].flat();
     return { ...waiting, releasableAt: times.length === 0 ? null : Math.min(...times) };
   }
@@ -52,7 +46,7 @@ export function restoreStepOf(report: ClaimStatusReport, askedAt: number, left: 
     (['locked', 'vetoed', 'expired'] as const).find((each) => items.some((item) => item.status === each)) ??
     (progress?.unavailable ?? unavailable)[0]?.reason;
   if (reason !== undefined) return { status: 'stopped', reason };
-  if ((delayEndsAt ?? 0) > askedAt) return { ...waiting, releasableAt: delayEndsAt };
+  if (!report.isListed) return { ...waiting, releasableAt: delayEndsAt };
   return items.length === 0 ? { status: 'stopped', reason: 'not-found' } : stepOfWills(report, waiting);
 }
 

@@ -1,7 +1,6 @@
 /** Restores Fedimint wallets on a new device, one step for each call (docs/adr/wallets.md). */
 import { cryptoReady, encodeBase64url } from '@wardkeep/crypto/internal';
 import { identityInputOf, parseInvite, verificationWords } from '@wardkeep/protocol/internal';
-import { federationTime } from '../core/clock-correction.js';
 import { claimStatus, type ClaimStatusReport } from '../claimant/claim-status.js';
 import { getStoredClaim } from '../claimant/claim/claim-session.js';
 import { isRecovery } from '../claimant/claim/erased-secrets.js';
@@ -88,7 +87,7 @@ async function continueClaim(
   return {
     claim: await getStoredClaim(context, claimId),
     report,
-    step: restoreStepOf(report, federationTime(context, { federationId })),
+    step: restoreStepOf(report),
   };
 }
 
@@ -110,17 +109,12 @@ async function fetchStep(
   claim: StoredClaim,
   { takesOver }: RestoreWalletRequest,
 ): Promise<Position | null> {
-  const askedAt = context.clock.now();
   try {
     const report = await claimStatus(context, claim.claimId);
     // She may change her mind about a backup that she has left.
     return {
       report,
-      step: restoreStepOf(
-        report,
-        federationTime(context, claim, askedAt),
-        takesOver === true ? [] : leftBackups(claim, report),
-      ),
+      step: restoreStepOf(report, takesOver === true ? [] : leftBackups(claim, report)),
     };
   } catch (error) {
     const { size } = (await openFederation(context, claim.federationId)).config;

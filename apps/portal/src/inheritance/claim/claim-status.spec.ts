@@ -124,7 +124,7 @@ describe('when a claim has ended', () => {
     ['CLAIM_VETOED', 'vetoed'],
     ['CLAIM_EXPIRED', 'expired'],
   ])('no longer offers an opened item after %s', (...[code, stage]) => {
-    const given = approved([[code]], { status: 'released', backups: [{ backupId: '0', status: 'released' }] });
+    const given = approved([[code]], { status: 'released', backups: [{ backupId: '0', status: stage }] });
     expect(heirsStatus(given, NOW)).toMatchObject({ stage, items: [{ condition: code, versions: [] }] });
   });
 

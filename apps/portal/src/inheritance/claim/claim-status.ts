@@ -1,9 +1,10 @@
 /** Derives the status that the pages show for an inheritance claim. */
-import type {
-  ClaimedBackupStatus,
-  ClaimStatusReport,
-  ClaimSummary,
-  HeirsBackupStatus,
+import {
+  opensNow,
+  type ClaimedBackupStatus,
+  type ClaimStatusReport,
+  type ClaimSummary,
+  type HeirsBackupStatus,
 } from '@wardkeep/client/internal';
 import { type ClosedStatus, isClosedStatus } from '@wardkeep/protocol/internal';
 
@@ -15,6 +16,7 @@ export type HeirsReport = Pick<
   Partial<
     Pick<
       ClaimStatusReport,
+      | 'outlook'
       | 'backups'
       | 'evidence'
       | 'unavailable'
@@ -81,7 +83,6 @@ export const isClaimants = ({ condition, claimAgainAt }: Pick<Item, 'condition' 
   claimAgainAt !== undefined || (condition !== 'NOT_MATCHED' && condition !== 'EXECUTOR_NOT_NAMED');
 
 const isCondition = (code: string): code is Condition => Object.hasOwn(STAGE_BY_CONDITION, code);
-const isReleasable = ({ status }: ClaimedBackupStatus): boolean => status === 'releasable' || status === 'released';
 
 /** @param hasJoined - a joined device never learns whether enough guardians would release the item */
 function conditionOf(
@@ -98,20 +99,9 @@ function conditionOf(
   return at <= now ? 'ALMOST_READY' : missing;
 }
 
-/**
- * A version stays `released` after a veto or its expiry, and only the item's condition says that it no longer opens. Versions
- * can expire at different times, so an expiry counts only for an item with one version.
- */
-function isClosedAgain({ backupId, status }: ClaimedBackupStatus, { heirs, backups = [] }: HeirsReport): boolean {
-  if (status !== 'released') return false;
-  const missing = heirs?.find((each) => each.backupId === backupId)?.missing;
-  const isOnlyVersion = backups.filter((each) => each.backupId === backupId).length === 1;
-  return missing === 'CLAIM_VETOED' || (missing === 'CLAIM_EXPIRED' && isOnlyVersion);
-}
-
 function itemsOf(report: HeirsReport, now: number): readonly Item[] {
   const { heirs, backups, awaitedGuardians } = report;
-  const releasable = (backups ?? []).filter((version) => isReleasable(version) && !isClosedAgain(version, report));
+  const releasable = (backups ?? []).filter(opensNow);
   const unlisted = releasable.map(({ backupId, committedAt }): HeirsBackupStatus => {
     return { backupId, committedAt, missing: null, at: null, joined: null, together: null };
   });
@@ -134,6 +124,7 @@ function stageOf(report: HeirsReport, items: readonly Item[]): Stage {
   const { approvals, approvalsNeeded, evidence, guardians } = report;
   if (items.some(({ condition }) => condition === 'READY')) return 'open';
   if (approvals.length < approvalsNeeded) return evidence?.admittedBy.length === 0 ? 'talk' : 'votes';
+  if (report.outlook === 'unknown') return 'unknown';
   const found = Object.entries(STAGE_BY_CONDITION).find(([code]) => items.some(({ condition }) => condition === code));
   if (found !== undefined) return found[1];
   if (report.unconfirmedNames !== undefined) return 'name-unconfirmed';

@@ -1,6 +1,7 @@
 /** Summarises a claim from the guardians' responses, for the claimant and for joined heirs. */
 import {
   ballotsOf,
+  isClosedStatus,
   tallyBallot,
   type ClaimStatus,
   type FederationSize,
@@ -26,6 +27,7 @@ import type { ClaimParticipant } from './claim-session.js';
 import { disputeIn } from './dispute.js';
 import { type HeirsBackupStatus, type JoinedHeir, unconfirmedNamesIn } from './heirs-status.js';
 import type { QueriedClaim } from './query-claim.js';
+import { believedCount } from './readiness.js';
 import { unavailableIn } from './unavailable.js';
 
 /** One guardian's vote. A guardian that revoked its approval has two. */
@@ -93,7 +95,6 @@ export function summarizeClaim(participant: ClaimParticipant, queried: QueriedCl
   const { responses, outcomes } = queried;
   if (responses.size === 0) throw quorumError('query-claim', 1, outcomes);
   const reports = [...responses].map(([index, value]) => ({ index, value }));
-  const [largest] = groupByAgreement(reports, ({ status }) => status);
   const tally = tallyVotes(participant, queried);
   const expiries = reports.map(({ value }) => value.expiresAt);
   const unavailable = unavailableIn(queried, participant.federation.config.size);
@@ -106,7 +107,7 @@ export function summarizeClaim(participant: ClaimParticipant, queried: QueriedCl
   );
   return {
     claimId: participant.claimId,
-    status: largest?.value.status ?? 'open',
+    status: statusIn(responses, participant.federation.config.size) ?? statusByVotes(tally),
     approvals: [...tally.approvals.keys()].sort((a, b) => a - b),
     rejections: [...tally.rejecters].sort((a, b) => a - b),
     approvalsNeeded: tally.size.approvalThreshold,
@@ -123,6 +124,18 @@ export function summarizeClaim(participant: ClaimParticipant, queried: QueriedCl
     guardians: summarizeOutcomes(outcomes),
     culprits: culpritsOf(outcomes),
   };
+}
+
+/** The most common status. An end counts only if enough guardians report one, so that a single one cannot make her give up. */
+function statusIn(responses: QueriedClaim['responses'], size: FederationSize): ClaimStatus | undefined {
+  const reports = [...responses].map(([index, { status }]) => ({ index, value: status }));
+  const hasEnded = reports.filter(({ value }) => isClosedStatus(value)).length >= believedCount(size);
+  return groupByAgreement(reports, String).find(({ value }) => isClosedStatus(value) === hasEnded)?.value;
+}
+
+function statusByVotes({ approvals, rejecters, size }: ReturnType<typeof tallyVotes>): ClaimStatus {
+  if (size.hasClosingRejections(rejecters)) return 'rejected';
+  return size.hasApprovalQuorum(approvals.keys()) ? 'approved' : 'open';
 }
 
 /** Keeps the first of a guardian's equal decisions, such as one per epoch. */

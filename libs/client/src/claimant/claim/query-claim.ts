@@ -29,6 +29,7 @@ import { responseVerifier, type ReportedBackup, type VerifiedClaimResponse } fro
 import { buildClaimQuery, type ClaimParticipant } from './claim-session.js';
 import { heirsIn, joinsIn, type HeirsBackupStatus, type JoinedHeir } from './heirs-status.js';
 import { withLaterPages } from './later-pages.js';
+import { readinessOf, type VersionStatus } from './readiness.js';
 
 /** Milliseconds to wait for the others once q guardians have responded. A destroyed node's address may hang for ever. */
 const GRACE_MS = 8000;
@@ -39,6 +40,7 @@ export interface AgreedBackup {
   readonly epochPart: VerifiedEpochPart;
   /** The policy that t of them report, or null. Fewer could invent conditions for the new owner to sign. */
   readonly policy: ParsedStatement<'policy'> | null;
+  readonly status: VersionStatus;
   /** Each guardian's own view. */
   readonly views: ReadonlyMap<GuardianIndex, ReportedBackup>;
   /** The median of the reported commit times, in milliseconds since 1970. */
@@ -131,7 +133,7 @@ function responsesByGuardian(ok: readonly { readonly index: number; readonly val
   return new Map(ok.map(({ index, value }) => [parseGuardianIndex(index), value]));
 }
 
-/** Backups that at least t current guardians list identically. */
+/** Backups that at least t current guardians list identically, unless too few hold them intact. */
 export function agreedBackups(
   responses: ReadonlyMap<GuardianIndex, VerifiedClaimResponse>,
   config: SealedConfig,
@@ -139,8 +141,10 @@ export function agreedBackups(
   const reports = [...responses].flatMap(([index, response]) => response.backups.map((value) => ({ index, value })));
   return groupByAgreement(reports, ({ manifest, epochPart }) => `${manifest.id}/${epochPart.id}`)
     .filter((group) => config.size.hasRecoverQuorum(group.indexes.map(parseGuardianIndex)))
-    .map(({ value: { manifest, epochPart }, values }) => {
+    .flatMap(({ value: { manifest, epochPart }, values }) => {
       const views = new Map([...values].map(([index, view]) => [parseGuardianIndex(index), view]));
+      const status = readinessOf(views, responses, config.size);
+      if (status === 'damaged') return [];
       const times = [...views.values()].map((view) => view.committedAt);
       const committedAt = median(times);
       const [policies] = groupByAgreement(
@@ -148,7 +152,7 @@ export function agreedBackups(
         (policy) => policy.id,
       );
       const isAgreed = policies !== undefined && config.size.hasRecoverQuorum(policies.indexes.map(parseGuardianIndex));
-      return { manifest, epochPart, policy: isAgreed ? policies.value : null, views, committedAt };
+      return { manifest, epochPart, policy: isAgreed ? policies.value : null, status, views, committedAt };
     })
     .sort((a, b) => b.committedAt - a.committedAt || (a.manifest.id < b.manifest.id ? -1 : 1));
 }

@@ -12,6 +12,7 @@ import type { ClaimedWill } from '../wills/will-status.js';
 import type { ClaimSummary } from './claim-summary.js';
 import { isRecovery, takeOversOf, uninstalledKeys } from './erased-secrets.js';
 import type { AgreedBackup, QueriedClaim } from './query-claim.js';
+import type { VersionStatus } from './readiness.js';
 
 /** One backup under the claimed identity, however many of its versions are listed. */
 export interface RestoreItem {
@@ -26,8 +27,8 @@ export interface RestoreItem {
   readonly deletedAt?: number;
   /** Set if an override covers that deletion. A thief may have signed it, or the owner herself. */
   readonly isDeletionVoid?: true;
-  /** `restored`: this device has taken it over. `locked`: no guesses are left. */
-  readonly status: 'restored' | 'ready' | 'waiting' | 'vetoed' | 'locked' | 'expired';
+  /** `restored`: this device has taken it over. `locked`: no guesses are left. `unknown`: too few guardians said. */
+  readonly status: 'restored' | 'ready' | 'waiting' | 'vetoed' | 'locked' | 'expired' | 'unknown';
   /** Set if it is `vetoed` although the owner is not known to have vetoed. */
   readonly dispute?: Dispute;
   /** Whether it is restored, rotated and saved, so that there is no reason to open it again. */
@@ -57,10 +58,10 @@ export interface RestoreProgress {
   readonly unavailable: NonNullable<ClaimSummary['unavailable']>;
 }
 
-interface VersionStatus {
+interface ListedVersion {
   readonly manifestId: string;
   readonly backupId: string;
-  readonly status: 'waiting' | 'releasable' | 'vetoed' | 'released';
+  readonly status: VersionStatus;
   readonly dispute?: Dispute;
   readonly releasableAt: number | null;
   readonly guessesLeft: number;
@@ -68,14 +69,14 @@ interface VersionStatus {
   readonly isDeletionVoid?: true;
 }
 
-function statusOf({ status, guessesLeft }: VersionStatus): RestoreItem['status'] {
-  if (status === 'waiting' || status === 'vetoed') return status;
+function statusOf({ status, guessesLeft }: ListedVersion): RestoreItem['status'] {
+  if (status !== 'releasable' && status !== 'released') return status;
   return guessesLeft === 0 ? 'locked' : 'ready';
 }
 
 /** The parts of a status report from which progress follows. */
 interface Listing extends Pick<ClaimSummary, 'unavailable'> {
-  readonly backups: readonly VersionStatus[];
+  readonly backups: readonly ListedVersion[];
   readonly delayEndsAt: number | null;
   readonly wills?: readonly ClaimedWill[];
 }

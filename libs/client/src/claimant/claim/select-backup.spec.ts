@@ -1,9 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
-import { FederationSize } from '@wardkeep/protocol/internal';
 import { describeVersion, selectBackup } from './select-backup.js';
 import type { AgreedBackup } from './query-claim.js';
 
-const SIZE = FederationSize.defaults(5);
 /** `b2/k1` is version 2 of backup b, made by key k1; later in the list is older. */
 const listed = (names: string, vetoed: readonly string[] = []): AgreedBackup[] =>
   names.split(' ').map((name, at) => {
@@ -12,11 +10,12 @@ const listed = (names: string, vetoed: readonly string[] = []): AgreedBackup[] =
     return {
       manifest: { id: name, body: { header: { backupId, backupVersion: Number(version), ownerKey } } },
       views: new Map([1, 2, 3, 4, 5].map((index) => [index, { status }])),
+      status,
       committedAt: 100 - at,
     } as unknown as AgreedBackup;
   });
 const selectedIds = (backups: readonly AgreedBackup[], wanted?: string): string =>
-  selectBackup(backups, wanted, SIZE)
+  selectBackup(backups, wanted)
     .map(({ manifest }) => manifest.id)
     .join(' ');
 

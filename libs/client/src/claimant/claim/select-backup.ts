@@ -63,22 +63,12 @@ export function withoutExpired(
  * @param wanted - a manifest id or backup id; defaults to the newest backup that is not vetoed
  * @returns one backup; none if nothing matches; several versions of one backup if the claimant must choose
  */
-export function selectBackup(
-  backups: readonly AgreedBackup[],
-  wanted: string | undefined,
-  size: FederationSize,
-): readonly AgreedBackup[] {
+export function selectBackup(backups: readonly AgreedBackup[], wanted: string | undefined): readonly AgreedBackup[] {
   const named = backups.find(({ manifest }) => manifest.id === wanted);
   if (named !== undefined) return [named];
   const found = backups.filter((each) => wanted === undefined || headerOf(each).backupId === wanted);
   // An attacker must not hide the genuine backup by planting a newer one and vetoing the claim on it.
-  const chosen = found.find((backup) => !isVetoed(backup, size)) ?? found[0];
+  const chosen = found.find(({ status }) => status !== 'vetoed') ?? found[0];
   // An override's date can be too early, so only the claimant knows which version is hers.
   return chosen === undefined ? [] : versionsOf(chosen, backups);
-}
-
-/** True if so many guardians report a veto that the rest cannot form a ticket quorum. */
-function isVetoed({ views }: AgreedBackup, size: FederationSize): boolean {
-  const vetoed = [...views.values()].filter(({ status }) => status === 'vetoed').length;
-  return vetoed >= size.rejectionsToClose;
 }

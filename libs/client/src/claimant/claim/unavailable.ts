@@ -1,9 +1,13 @@
 /** Combines the guardians' reports of backups that a claim cannot open. */
 import { type FederationSize, UNAVAILABLE_REASONS, type UnavailableBackup } from '@wardkeep/protocol/internal';
 import { InputError, RefusedError, TooFewGuardiansError, type Outcome } from '../../core/index.js';
+import type { ReportedBackup } from './claim-response.js';
 import type { QueriedClaim } from './query-claim.js';
 
 type Reason = UnavailableBackup['reason'];
+
+const isDamaged = ({ refusal, hasDamagedParts, lacksPayload }: ReportedBackup): boolean =>
+  refusal === 'PARTS_NOT_HELD' || hasDamagedParts === true || lacksPayload === true;
 
 /**
  * Lists expired backups and those that fewer than t guardians offer, most pressing first. A reason needs t guardians,
@@ -15,9 +19,10 @@ export function unavailableIn(
 ): UnavailableBackup[] {
   const idOf = ({ manifest }: Pick<QueriedClaim['backups'][number], 'manifest'>): string =>
     manifest.body.header.backupId;
-  const reports = [...responses].flatMap(([index, { unavailable = [] }]) =>
-    unavailable.map((each) => ({ ...each, index })),
-  );
+  const reports = [...responses].flatMap(([index, { backups: listed, unavailable = [] }]) => {
+    const damaged = listed.filter(isDamaged).map((each) => ({ backupId: idOf(each), reason: 'damaged' }));
+    return [...unavailable, ...damaged].map((each) => ({ ...each, index }));
+  });
   const ids = new Set(reports.map(({ backupId }) => backupId));
   const offered = new Set(backups.map(idOf));
   const isAgreed = (backupId: string, reason: Reason): boolean => {

@@ -9,22 +9,13 @@ import { preferOwn } from '../claim/restore-progress.js';
 import { describeVersion, selectBackup, withoutExpired } from '../claim/select-backup.js';
 import { unavailableError } from '../claim/unavailable.js';
 
-/** Allows for clock differences: just after the delay ends, some guardians may not list the backups yet. */
-const SETTLING_MS = 2000;
-
-/** @param askedAt - when the query was sent, in the guardians' time */
-export function chooseBackup(
-  claim: OpenedClaim,
-  queried: QueriedClaim,
-  wanted: string | undefined,
-  askedAt: number,
-): AgreedBackup {
+export function chooseBackup(claim: OpenedClaim, queried: QueriedClaim, wanted: string | undefined): AgreedBackup {
   const { responses, outcomes } = queried;
   const backups =
     wanted === undefined
       ? withoutExpired(preferOwn(claim.stored, queried.backups), heirsIn(responses, claim.federation.config))
       : queried.backups;
-  const selected = selectBackup(backups, wanted, claim.federation.config.size);
+  const selected = selectBackup(backups, wanted);
   if (selected.length > 1) throw new SeveralVersionsError(selected.map((version) => describeVersion(version, backups)));
   const [chosen] = selected;
   if (chosen !== undefined) return chosen;
@@ -46,7 +37,7 @@ export function chooseBackup(
   const lost = unavailable.find(({ backupId }) => backupId === wanted) ?? (hasOthers ? undefined : unavailable[0]);
   if (lost !== undefined) throw unavailableError(lost.reason);
   const approvals = approvers.length;
-  const isOver = backups.length > 0 || (delayEndsAt !== null && delayEndsAt + SETTLING_MS <= askedAt);
+  const isOver = backups.length > 0 || (heirs === null && report.isListed);
   const awaited = awaitedGuardians && { awaitedGuardians };
   const standing = { approvals, approvalsNeeded, delayEndsAt, ...(heirs === null ? {} : { heirs }), ...awaited };
   const blocked = heirs?.find(({ backupId }) => backupId === wanted);

@@ -25,16 +25,16 @@ export interface EarlyStretch {
 /** @returns null unless the last status check showed the wanted backup as releasable */
 export function stretchEarly(
   { store }: ClientContext,
-  { claimId, stored, federation }: OpenedClaim,
+  { claimId, stored }: OpenedClaim,
   wanted: string | undefined,
   typed: string | null,
 ): EarlyStretch | null {
   const listed = lastListed.get(store);
   if (listed?.claimId !== claimId || typed === null) return null;
   const backups = wanted === undefined ? preferOwn(stored, listed.backups) : listed.backups;
-  const [expected, other] = selectBackup(backups, wanted, federation.config.size);
+  const [expected, other] = selectBackup(backups, wanted);
   if (expected === undefined || other !== undefined) return null;
-  if (![...expected.views.values()].some(({ status }) => status === 'releasable')) return null;
+  if (expected.status !== 'releasable') return null;
   const { paths } = expected.manifest.body.header;
   const path = claimedPath(parseEnvelopeOf(stored.claim, 'claim').body.kind, paths);
   const header = path === null ? undefined : paths[path];

@@ -209,6 +209,7 @@ function scriptOf(scene: Scene, federation: TestFederation, held: HeldBackup, in
         admissions: [],
         evidence: [],
         delayEndsAt: 1,
+        isListed: true,
         backups: [
           {
             manifest: backup.manifest.text,

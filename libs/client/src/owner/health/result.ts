@@ -37,6 +37,8 @@ export interface BackupHealth {
   readonly isRecoverable: boolean;
   /** Set if more than n − t guardians report that they lack it or hold it damaged. Unreachable ones do not count. */
   readonly isLost?: true;
+  /** Set with `isLost` if this earlier version opens instead, with the secrets, words and heirs of its time. */
+  readonly olderVersion?: number;
   /**
    * Set with `isLost` if a restore made the guardians forget that this device recovered the backup. Unless it is newer than their
    * files, they hold it under the former key, and this device can neither see nor stop a claim. The owner must recover it again.
