@@ -37,6 +37,8 @@ export class Life {
   readonly owners: Owner[] = [];
   readonly flipped: Flipped = new Set();
   reshare: Reshare | null = null;
+  /** How many events there were, other than waiting and looking. */
+  happenings = 0;
   /** How many of the network's mails have been checked. */
   mailChecked = 0;
   /** How many planted versions some guardian could not commit. A reshare may leave them behind. */
@@ -113,6 +115,7 @@ export class Life {
   /** Prints a line of the life's story, and counts the event. */
   record(event: string, detail: string, subject: Owner | null = null): void {
     const stage = this.reshare?.isOver === false ? this.reshare.stage : null;
+    if (!['wait', 'await-deadline', 'view-claim'].includes(event)) this.happenings++;
     if (subject !== null) subject.activeAt = Date.now();
     this.options.coverage.count(event, subject?.name ?? null, stage !== null);
     this.options.onStep(`${dayOf(Date.now()).padEnd(12)} ${event} ${detail}${stage === null ? '' : ` [${stage}]`}`);

@@ -1,4 +1,5 @@
 // The people of a life. Their records extend the oracle's with what only the real system needs: devices, ids and secrets.
+import type { Forecast } from './invariants/forecast.js';
 import type { ClientContext } from '@wardkeep/client/internal';
 import type { SigningKey } from '@wardkeep/crypto/internal';
 import type { BackupId, FederationId, Plan, StatementId } from '@wardkeep/protocol/internal';
@@ -66,6 +67,7 @@ export interface RealClaim extends Claim {
   readonly dueDays: Set<number>;
   /** The items for which the claimant was seen to be told that it has expired. */
   readonly expiredFor: Set<RealItem>;
+  forecast?: Forecast;
 }
 
 export interface RealItem extends Item {

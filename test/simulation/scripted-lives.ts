@@ -35,6 +35,7 @@ import {
   wait,
 } from './script-steps.js';
 import { THEFT_LIVES } from './theft-lives.js';
+import { STATUS_LIVES } from './status-lives.js';
 import { WAIT_LIVES } from './wait-lives.js';
 import { WALLET_LIVES } from './wallet-lives.js';
 import { WARNING_LIVES } from './warning-lives.js';
@@ -132,6 +133,7 @@ const FAULTS: Readonly<Record<string, Script>> = {
   ),
   ...RESTORE_LIVES,
   ...WAIT_LIVES,
+  ...STATUS_LIVES,
   'expired-for-one-item': script(
     '2-of-3',
     enrol('Ada'),

@@ -49,10 +49,13 @@ export async function execute<Target extends Named, Args>(
 ): Promise<void> {
   const owner = life.owners.find(({ name }) => target.name.split("'")[0] === name) ?? null;
   const shown = JSON.stringify(args).replaceAll('"', '').replace('{}', '');
+  const { happenings } = life;
   life.record(each.name, `${target.name} ${shown}`.trimEnd(), owner);
   const signed = owner === null ? 0 : actsOf(owner).length;
   const at = Date.now();
   await each.run(life, target, args);
+  // What a claimant was told in the middle of a command says nothing about its end.
+  if (life.happenings > happenings) life.happenings++;
   await notePolicies(life);
   if (owner !== null) await checkAnnouncements(life, owner, at);
   life.noteClosedClaims();

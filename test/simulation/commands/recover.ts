@@ -5,6 +5,7 @@ import { parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import { isDeepStrictEqual } from 'node:util';
 import * as fc from 'fast-check';
 import { checkAttachments } from '../invariants/cases.js';
+import { checkForecast } from '../invariants/forecast.js';
 import { checkBeneficiaryIsTold } from '../invariants/mail.js';
 import { explain } from '../invariants/releases.js';
 import { checkVersionSuite } from '../invariants/suites.js';
@@ -200,6 +201,7 @@ async function fetchSecret(
       throw error;
     });
 
+  checkForecast(life, claim, version, outcome instanceof ClientError ? outcome.code : null);
   if (outcome instanceof ClientError) {
     if (version.isLost && (await wasReleased(life, claim, version))) {
       if (ban !== undefined) life.fail('safety', `${claim.name} got shares of ${version.name}; ${explain(ban)}`);

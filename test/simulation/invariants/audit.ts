@@ -1,5 +1,6 @@
 import type { Life } from '../life.js';
 import { checkVersionColumns } from './columns.js';
+import { fetchForecast } from './forecast.js';
 import { checkHoldings } from './holdings.js';
 import { checkClaimantIsTold, checkMail } from './mail.js';
 import { checkPersonalData } from './personal-data.js';
@@ -18,6 +19,7 @@ export async function audit(life: Life): Promise<void> {
   await checkVersionColumns(life);
   for (const claim of life.owners.flatMap(({ claims }) => claims)) {
     if (claim.closedAt !== null && claim.auditsLeft-- <= 0) continue;
+    await fetchForecast(life, claim);
     await checkReleases(life, claim);
     await checkCases(life, claim);
     checkClaimantIsTold(life, claim);

@@ -4,6 +4,7 @@ import { dayOf, type Life } from '../life.js';
 import { type Expectation, guessLimitOf, pathOf } from '../oracle/release.js';
 import { type RealClaim, type RealVersion, targetsOf } from '../people.js';
 import { checkToldOfExpiry } from './deadlines.js';
+import { checkForecast } from './forecast.js';
 
 /** Above every limit. A guardian that would serve the claim responds with `PATH_LOCKED`, and no guess is spent. */
 const PROBE_ATTEMPT = 1000;
@@ -20,6 +21,7 @@ export async function checkReleases(life: Life, claim: RealClaim): Promise<void>
   for (const version of new Set([...newest, ...targetsOf(claim)])) {
     const body = buildProbe(life, claim, version);
     const codes = new Set<string>();
+    let serving = 0;
     for (const guardian of life.federation.guardians.filter(({ isUp, isCutOff }) => isUp || isCutOff)) {
       const response = await guardian.serve('public', { method: 'POST', path: '/v1/attempts/ticket', body });
       const code = response?.body.code ?? 'no error';
@@ -30,6 +32,7 @@ export async function checkReleases(life: Life, claim: RealClaim): Promise<void>
       if (WOULD_SERVE.includes(code) || response?.status === 200) {
         if (expected.verdict === 'never')
           life.fail('safety', `${guardian.name} would release ${subject}; ${explain(expected)}`);
+        if (guardian.isUp) serving++;
         const { guessesLeft } = response!.body;
         const wrong = version.wrongGuesses[pathOf(claim, version.item)];
         if (guessesLeft > Math.max(0, guessLimitOf(claim, version.item) - wrong))
@@ -41,6 +44,9 @@ export async function checkReleases(life: Life, claim: RealClaim): Promise<void>
       if (expected.verdict === 'must' && !isExcused)
         life.fail('liveness', `${guardian.name} refuses ${subject} with ${code}; ${explain(expected)}`);
     }
+    // A ticket for a version that is lost opens nothing.
+    if (serving < life.federation.size.q) checkForecast(life, claim, version, [...codes].join());
+    else if (!version.isLost) checkForecast(life, claim, version, null);
     if ([...codes].join() === 'CLAIM_EXPIRED') await checkToldOfExpiry(life, claim, version);
   }
 }

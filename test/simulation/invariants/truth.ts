@@ -11,6 +11,7 @@ import { longestDefaultOf } from '../oracle/wait.js';
 import { ALIAS, claimedItems, isThere, newestOf, type Owner, type RealClaim, type RealItem } from '../people.js';
 import { informedGuardians } from './cases.js';
 import { checkDeadlines } from './deadlines.js';
+import { noteForecast } from './forecast.js';
 import { explain } from './releases.js';
 
 function checkStatus(life: Life, claim: RealClaim, items: readonly RealItem[], where: string, status: string): void {
@@ -84,13 +85,9 @@ function checkRenamed(life: Life, claim: RealClaim, listed: readonly { backupId:
 /** The claimant learns nothing before q approvals, and nothing false afterwards. */
 export async function checkClaimantsView(life: Life, claim: RealClaim): Promise<void> {
   if (informedGuardians(life, claim).length < life.federation.up.length) return;
-  const {
-    status,
-    backups,
-    heirs,
-    expiresAt,
-    unavailable = [],
-  } = await life.onDevice(claim.device, (device) => claimStatus(device));
+  const report = await life.onDevice(claim.device, (device) => claimStatus(device));
+  const { status, backups, heirs, expiresAt, unavailable = [] } = report;
+  noteForecast(life, claim, report);
   if (quorumAt(life.situationOf(claim.owner), claim.approvals, 'earliest') === Infinity) {
     if (claim.voidedAt === null && backups.length + (heirs?.length ?? 0) > 0)
       life.fail('status', `${claim.name} sees items before its quorum`);

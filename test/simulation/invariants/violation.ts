@@ -11,6 +11,7 @@ export const INVARIANTS = {
   notice: 'each guardian notifies the owner, at every address that counts',
   announcement: 'each guardian announces deletions, loosenings and replacements',
   status: 'what operators, owners and claimants are shown about a claim is true',
+  forecast: 'with no further statement or fault, "ready" is followed by a release, and "lost" or "stopped" by none',
   deadlines: 'the dates shown for the end of a wait and of a claim are true',
   expiry: 'a claimant whose claim has expired for an item is told so',
   mail: 'what owners, beneficiaries and claimants are mailed about a claim is true',
