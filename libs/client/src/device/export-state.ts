@@ -1,16 +1,5 @@
 /** Exports the device state and imports it on another device. */
-import {
-  argon2id,
-  decodeBase64url,
-  encodeBase64url,
-  fromUtf8,
-  openAead,
-  padPadme,
-  sealAead,
-  unpadPadme,
-  utf8,
-} from '@wardkeep/crypto/internal';
-import { KDF_FLOOR, normalizePassphrase, passphraseForms, canNormalize, TOO_NEW } from '@wardkeep/protocol/internal';
+import { decodeBase64url, encodeBase64url, fromUtf8, utf8 } from '@wardkeep/crypto/internal';
 import {
   type ClientContext,
   InputError,
@@ -21,13 +10,12 @@ import {
   readState,
 } from '../core/index.js';
 import { withFederation } from '../core/refresh-federation.js';
+import { isSealedLength, openState, sealState, STATE_SALT_BYTES } from './sealed-state.js';
 
 const PLAIN = 'wardkeep-state-plain:1:';
 const SEALED = 'wardkeep-state:1:';
-const SALT_BYTES = 16;
 /** Associated data of an exported, passphrase-protected device state. */
 const AAD = utf8('wardkeep/1/device-state');
-const MIN_PASSPHRASE_LENGTH = 8;
 
 /**
  * Exports the device state as one line of text, padded and encrypted with XChaCha20-Poly1305 under an Argon2id (RFC
@@ -43,18 +31,8 @@ const MIN_PASSPHRASE_LENGTH = 8;
  * @throws InputError PASSPHRASE_MISSING if the passphrase is too short
  */
 export async function exportState(context: Pick<ClientContext, 'store' | 'rng'>, passphrase: string): Promise<string> {
-  const typed = normalizePassphrase(passphrase);
-  if ([...typed].length < MIN_PASSPHRASE_LENGTH) {
-    throw new InputError(
-      'PASSPHRASE_MISSING',
-      `passphrase must be at least ${String(MIN_PASSPHRASE_LENGTH)} characters`,
-    );
-  }
-  const text = encodeDeviceState(await readState(context));
-  const salt = context.rng.bytes(SALT_BYTES);
-  const key = await keyOf(typed, salt);
-  const sealed = sealAead(key, padPadme(utf8(text)), AAD, context.rng);
-  key.fill(0);
+  const content = utf8(encodeDeviceState(await readState(context)));
+  const { salt, sealed } = await sealState(content, passphrase, AAD, context.rng);
   return `${SEALED}${encodeBase64url(salt)}:${encodeBase64url(sealed)}`;
 }
 
@@ -71,7 +49,7 @@ export async function exportPlainState(context: Pick<ClientContext, 'store'>): P
  * ```ts
  * const { backups } = await importState(context, text, { passphrase, replace: true });
  * ```
- * @param text - an encrypted or plain export; surrounding white space is ignored
+ * @param text - an encrypted or plain export. It may be wrapped or quoted, and an encrypted one may stand in a message
  * @throws InputError STATE_NOT_EMPTY, STATE_MALFORMED, STATE_UNSUPPORTED, PASSPHRASE_MISSING; PASSPHRASE_WRONG, also
  *   for altered text
  */
@@ -80,7 +58,15 @@ export async function importState(
   text: string,
   options: { readonly passphrase?: string; readonly replace?: boolean } = {},
 ): Promise<DeviceState> {
-  const imported = await parseDeviceState(await openExport(text.trim(), options.passphrase));
+  return storeImported(context, await parseDeviceState(await openExport(text, options.passphrase)), options);
+}
+
+/** @throws InputError STATE_NOT_EMPTY */
+export function storeImported(
+  context: Pick<ClientContext, 'store'>,
+  imported: DeviceState,
+  options: { readonly replace?: boolean },
+): Promise<DeviceState> {
   return changeState(context, (state) => {
     if (options.replace !== true) {
       if (hasNoKeys(state)) return state.federations.reduce(keepJoined, imported);
@@ -110,43 +96,45 @@ function hasNoKeys({ owners, backups, enrolments, claims, joins }: DeviceState):
   return [owners, backups, enrolments, claims, joins].every((list) => list.length === 0);
 }
 
+/**
+ * Mail and chat programs break an export into lines, quote them, and add words before and after. So the text is cut into
+ * runs of an export's characters, and the ciphertext is tried up to the end of each run that gives it a possible length.
+ */
 async function openExport(text: string, passphrase: string | undefined): Promise<string> {
-  if (text.startsWith(PLAIN)) return fromUtf8(decode(text.slice(PLAIN.length)));
-  const [salt, sealed, ...rest] = text.startsWith(SEALED) ? text.slice(SEALED.length).split(':') : [];
-  if (salt === undefined || sealed === undefined || rest.length > 0) {
+  const runs = text.match(/[\w:-]+/g) ?? [];
+  const joined = runs.join('');
+  if (joined.startsWith(PLAIN)) return fromUtf8(decode(joined.slice(PLAIN.length)));
+  if (!joined.includes(SEALED)) {
     throw new InputError('STATE_MALFORMED', `exported state must begin with ${SEALED} or ${PLAIN}`);
   }
-  if (passphrase === undefined) throw new InputError('PASSPHRASE_MISSING', 'exported state needs its passphrase');
+  const saltAt = joined.indexOf(SEALED) + SEALED.length;
+  const [salt = '', rest = ''] = joined.slice(saltAt).split(':', 2);
+  const readings: Uint8Array[] = [];
+  let length = -(saltAt + salt.length + 1);
+  for (const run of runs) {
+    length += run.length;
+    if (length > rest.length) break;
+    if (isSealedLength(Math.floor((length * 3) / 4))) readings.push(...decodings(rest.slice(0, length)));
+  }
   const saltBytes = decode(salt);
-  const sealedBytes = decode(sealed);
-  if (saltBytes.length !== SALT_BYTES) {
-    throw new InputError('STATE_MALFORMED', `salt of exported state must be ${String(SALT_BYTES)} bytes`);
+  if (saltBytes.length !== STATE_SALT_BYTES || readings.length === 0) throw damaged();
+  if (passphrase === undefined) throw new InputError('PASSPHRASE_MISSING', 'exported state needs its passphrase');
+  return fromUtf8(await openState(readings, saltBytes, passphrase, AAD));
+}
+
+const damaged = (): InputError => new InputError('STATE_MALFORMED', 'exported state is truncated or damaged');
+
+/** The bytes of base64url text; nothing for other text. */
+function decodings(text: string): Uint8Array[] {
+  try {
+    return [decodeBase64url(text)];
+  } catch {
+    return [];
   }
-  let cause: unknown;
-  for (const form of passphraseForms(passphrase)) {
-    const key = await keyOf(form, saltBytes);
-    try {
-      return fromUtf8(unpadPadme(openAead(key, sealedBytes, AAD)));
-    } catch (error) {
-      cause = error;
-    } finally {
-      key.fill(0);
-    }
-  }
-  throw new InputError('PASSPHRASE_WRONG', 'exported state cannot be decrypted: wrong passphrase or altered text', {
-    cause,
-  });
 }
 
 function decode(text: string): Uint8Array {
-  try {
-    return decodeBase64url(text);
-  } catch (cause) {
-    throw new InputError('STATE_MALFORMED', 'exported state is truncated or damaged', { cause });
-  }
-}
-
-function keyOf(passphrase: string, salt: Uint8Array): Promise<Uint8Array> {
-  if (!canNormalize(passphrase)) throw new InputError('PASSPHRASE_UNSUPPORTED', `passphrase ${TOO_NEW}`);
-  return argon2id(utf8(passphrase.normalize('NFKC')), salt, { ...KDF_FLOOR, outputBytes: 32 });
+  const [bytes] = decodings(text);
+  if (bytes === undefined) throw damaged();
+  return bytes;
 }

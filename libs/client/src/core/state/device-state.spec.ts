@@ -152,6 +152,25 @@ describe('when a state is exported', () => {
     );
   });
 
+  const wrap = (text: string, width: number, between: string): string =>
+    text.match(new RegExp(`.{1,${String(width)}}`, 'g'))!.join(between);
+
+  it.each<[string, (text: string) => string]>([
+    ['wrapped', (text) => wrap(text, 72, '\r\n')],
+    ['encoded as quoted-printable', (text) => wrap(text, 75, '=\r\n')],
+    ['broken by a chat program', (text) => wrap(text, 9, '\u200b \n\n')],
+    ['quoted in a reply', (text) => `On Monday, Anna wrote:\n> Keys: ${wrap(text, 70, '\n> ')}\n> Anna\n-- \nTel: 1`],
+  ])('is imported from a message in which it is %s', async (_, mailed) => {
+    const store = memoryStore();
+    await importState({ store }, mailed(await exportState(context, passphrase)), { passphrase });
+    expect(await store.load()).toBe(encodeDeviceState(full));
+  });
+
+  it('does not blame the passphrase if the end is missing', async () => {
+    const cut = (await exportState(context, passphrase)).slice(0, -8);
+    await expect(importState({ store: memoryStore() }, cut, { passphrase })).rejects.toThrowCode('STATE_MALFORMED');
+  });
+
   it('opens as typed if its passphrase was pasted with invisible characters', async () => {
     const store = memoryStore();
     await importState({ store }, await exportState(context, `\u200b${passphrase} `), { passphrase });

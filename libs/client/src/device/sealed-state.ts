@@ -1,0 +1,81 @@
+/** Encrypts a device state under a passphrase, for a key file or a move: Padmé, Argon2id (RFC 9106), XChaCha20-Poly1305. */
+import {
+  aeadOverhead,
+  argon2id,
+  CryptoError,
+  openAead,
+  padmeLength,
+  padPadme,
+  sealAead,
+  unpadPadme,
+  utf8,
+  type Rng,
+} from '@wardkeep/crypto/internal';
+import { canNormalize, KDF_FLOOR, normalizePassphrase, passphraseForms, TOO_NEW } from '@wardkeep/protocol/internal';
+import { InputError } from '../core/index.js';
+
+export const STATE_SALT_BYTES = 16;
+const MIN_PASSPHRASE_LENGTH = 8;
+
+/** @throws InputError PASSPHRASE_MISSING if the passphrase is too short */
+export async function sealState(
+  content: Uint8Array,
+  passphrase: string,
+  aad: Uint8Array,
+  rng: Rng,
+): Promise<{ readonly salt: Uint8Array; readonly sealed: Uint8Array }> {
+  const typed = normalizePassphrase(passphrase);
+  if ([...typed].length < MIN_PASSPHRASE_LENGTH) {
+    throw new InputError(
+      'PASSPHRASE_MISSING',
+      `passphrase must be at least ${String(MIN_PASSPHRASE_LENGTH)} characters`,
+    );
+  }
+  const salt = rng.bytes(STATE_SALT_BYTES);
+  const key = await keyOf(typed, salt);
+  const sealed = sealAead(key, padPadme(content), aad, rng);
+  key.fill(0);
+  return { salt, sealed };
+}
+
+/** Whether {@link sealState} can return that many bytes. Padding leaves few such lengths. */
+export const isSealedLength = (bytes: number): boolean =>
+  bytes > aeadOverhead && padmeLength(bytes - aeadOverhead) === bytes - aeadOverhead;
+
+/**
+ * Decrypts the first of the readings that is authentic.
+ *
+ * @param readings - what may be the ciphertext
+ * @throws InputError PASSPHRASE_WRONG, also for altered data
+ */
+export async function openState(
+  readings: readonly Uint8Array[],
+  salt: Uint8Array,
+  passphrase: string,
+  aad: Uint8Array,
+): Promise<Uint8Array> {
+  let cause: unknown;
+  for (const form of passphraseForms(passphrase)) {
+    const key = await keyOf(form, salt);
+    try {
+      for (const sealed of readings) {
+        try {
+          return unpadPadme(openAead(key, sealed, aad));
+        } catch (error) {
+          if (!(error instanceof CryptoError)) throw error;
+          cause = error;
+        }
+      }
+    } finally {
+      key.fill(0);
+    }
+  }
+  throw new InputError('PASSPHRASE_WRONG', 'exported state cannot be decrypted: wrong passphrase or altered text', {
+    cause,
+  });
+}
+
+function keyOf(passphrase: string, salt: Uint8Array): Promise<Uint8Array> {
+  if (!canNormalize(passphrase)) throw new InputError('PASSPHRASE_UNSUPPORTED', `passphrase ${TOO_NEW}`);
+  return argon2id(utf8(passphrase.normalize('NFKC')), salt, { ...KDF_FLOOR, outputBytes: 32 });
+}
