@@ -5,50 +5,60 @@ import { useTranslation } from 'react-i18next';
 import { Icon } from '../components/icon.js';
 import { readQr, readQrFile } from './read-qr.js';
 
-const EVERY_MS = 200;
+/** Between two pictures, however long a slow phone takes to decode one. */
+const PAUSE_MS = 100;
+/** Unless asked for more, browsers film at 640 × 480, where a dense code's squares blur. A lesser camera gives its best. */
+const CAMERA: MediaTrackConstraints = { facingMode: 'environment', width: { ideal: 1920 }, height: { ideal: 1080 } };
 
-/** Streams the camera into `video` while `isOn`, and calls `onText` for every QR code found. */
-function useCamera(
-  isOn: boolean,
-  onText: (text: string) => void,
-): { readonly video: RefObject<HTMLVideoElement | null>; readonly isRefused: boolean } {
+interface CameraEvents {
+  readonly onText: (text: string) => void;
+  /** The camera was refused, is missing or busy, or was taken away. */
+  readonly onFailed: () => void;
+}
+
+/** Streams the camera into the returned element while `isOn`, and calls `onText` for every QR code found. */
+function useCamera(isOn: boolean, events: CameraEvents): RefObject<HTMLVideoElement | null> {
   const video = useRef<HTMLVideoElement>(null);
-  const [isRefused, setRefused] = useState(false);
-  const tell = useRef(onText);
+  const tell = useRef(events);
   useEffect(() => {
-    tell.current = onText;
-  }, [onText]);
+    tell.current = events;
+  }, [events]);
   useEffect(() => {
     if (!isOn) return undefined;
     let stream: MediaStream | null = null;
     let isOver = false;
+    let timer: ReturnType<typeof setTimeout> | undefined;
     const look = (): void => {
       const film = video.current;
-      if (film === null || film.videoWidth === 0) return;
-      const text = readQr(film, film.videoWidth, film.videoHeight);
-      if (text !== null) tell.current(text);
+      const text = film === null || film.videoWidth === 0 ? null : readQr(film, film.videoWidth, film.videoHeight);
+      timer = setTimeout(look, PAUSE_MS);
+      if (text !== null) tell.current.onText(text);
+    };
+    const fail = (): void => {
+      if (!isOver) tell.current.onFailed();
     };
     const start = async (): Promise<void> => {
       try {
-        stream = await navigator.mediaDevices.getUserMedia({ video: { facingMode: 'environment' } });
+        stream = await navigator.mediaDevices.getUserMedia({ video: CAMERA });
+        for (const track of stream.getTracks()) track.addEventListener('ended', fail);
         if (isOver) stream.getTracks().forEach((track) => track.stop());
         else if (video.current !== null) {
           video.current.srcObject = stream;
           await video.current.play();
         }
       } catch {
-        if (!isOver) setRefused(true);
+        fail();
       }
     };
     void start();
-    const timer = setInterval(look, EVERY_MS);
+    look();
     return () => {
       isOver = true;
-      clearInterval(timer);
+      clearTimeout(timer);
       stream?.getTracks().forEach((track) => track.stop());
     };
   }, [isOn]);
-  return { video, isRefused };
+  return video;
 }
 
 interface QrReaderProps {
@@ -62,13 +72,18 @@ const hasCamera = (): boolean => window.isSecureContext && 'mediaDevices' in nav
 export function QrReader({ onText, isSeries = false }: QrReaderProps): React.JSX.Element {
   const { t } = useTranslation('ui');
   const [isFilming, setFilming] = useState(false);
+  const [isRefused, setRefused] = useState(false);
   const [isUnreadable, setUnreadable] = useState(false);
   const take = (text: string): void => {
     if (!isSeries) setFilming(false);
     setUnreadable(false);
     onText(text);
   };
-  const { video, isRefused } = useCamera(isFilming, take);
+  const film = (isOn: boolean, hasFailed = false): void => {
+    setFilming(isOn);
+    setRefused(hasFailed);
+  };
+  const video = useCamera(isFilming, { onText: take, onFailed: () => film(false, true) });
   const readFile = async (file: File | null): Promise<void> => {
     if (file === null) return;
     const text = await readQrFile(file);
@@ -77,7 +92,7 @@ export function QrReader({ onText, isSeries = false }: QrReaderProps): React.JSX
   };
   return (
     <Stack gap="sm">
-      {isFilming && !isRefused ? (
+      {isFilming ? (
         <video ref={video} className="ward-video" muted playsInline aria-label={t('cameraPicture')} />
       ) : null}
       {isRefused ? <Alert color="yellow">{t('cameraRefused')}</Alert> : null}
@@ -88,7 +103,7 @@ export function QrReader({ onText, isSeries = false }: QrReaderProps): React.JSX
       )}
       <Group gap="sm">
         {hasCamera() ? (
-          <Button variant="light" leftSection={<Icon name="camera" />} onClick={() => setFilming(!isFilming)}>
+          <Button variant="light" leftSection={<Icon name="camera" />} onClick={() => film(!isFilming)}>
             {t(isFilming ? 'cameraOff' : 'cameraOn')}
           </Button>
         ) : null}
