@@ -94,5 +94,5 @@ const isSettled = ({ backups }: DeviceState, claim: StoredClaim): boolean =>
 
 /** The entry stays, so that a check-up recognises the claim as this device's own. */
 function withoutKeys({ wills: _, ...claim }: StoredClaim): StoredClaim {
-  return { ...claim, keys: null, status: 'released', takeOvers: [], documents: [], evidenceLists: [] };
+  return { ...claim, keys: null, status: 'released', parcels: [], takeOvers: [], documents: [], evidenceLists: [] };
 }
