@@ -1,18 +1,14 @@
 // @tier full
 /** Transferring the device state by QR codes: one browser's codes are photographed and read by another. */
+import { writeFile } from 'node:fs/promises';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';
 import { enrolPerson } from '../e2e/support/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
-import {
-  findUntranslated,
-  goToPath,
-  launchChromium,
-  Person,
-  Reviewer,
-  SIZES,
-  importDeviceState,
-} from './harness/index.js';
+import { findUntranslated, goToPath, Person, Reviewer, SIZES, importDeviceState } from './harness/index.js';
+import { launchFullChromium } from './harness/chromium.js';
+import { qrVideo } from './harness/qr-video.js';
+import { LOOPBACK_ONLY } from './harness/web-wallet.js';
 
 let browser: Browser;
 let federation: RunningFederation;
@@ -43,15 +39,20 @@ async function reviewInBothLanguages(page: Page, name: string): Promise<void> {
 }
 
 beforeAll(async () => {
-  [browser, federation] = await Promise.all([
-    launchChromium(),
-    RunningFederation.found({ inProcess: true, guardians: 3 }),
+  federation = await RunningFederation.found({ inProcess: true, guardians: 3 });
+  const film = federation.world.path('film.y4m');
+  await writeFile(film, qrVideo('another code', 1280, 720));
+  browser = await launchFullChromium([
+    ...LOOPBACK_ONLY,
+    '--use-fake-device-for-media-stream',
+    `--use-file-for-fake-video-capture=${film}`,
   ]);
-  const { device } = await enrolPerson(federation);
+  const { device, identity } = await enrolPerson(federation);
+  await enrolPerson(federation, { device, identity });
   const { url } = federation.at(1);
   const [owner, other] = await Promise.all([
     Person.with(browser, { viewport: SIZES.phone, deviceScaleFactor: 3, reducedMotion: 'no-preference' }),
-    Person.with(browser),
+    Person.with(browser, { viewport: SIZES.phone }),
   ]);
   people = [owner, other];
   [old, fresh] = await Promise.all([importDeviceState(owner, url, device), other.open(`${url}/#/move`)]);
@@ -87,6 +88,10 @@ describe('when the old device shows its state as QR codes', () => {
     await show();
     expect(await wordsShown()).not.toEqual(words);
     const count = Number((await labelOfCode()).split(' ').at(-1));
+    expect(count).toBeLessThanOrEqual(10);
+    // 77 modules and the margin.
+    expect(await code().getAttribute('viewBox')).toBe('0 0 85 85');
+    await expect(old.getByText('Keep using it until the new device says “The move is done”')).toBeVisible();
     for (let at = 1; at <= count; at += 1) {
       await expect(old.getByRole('img', { name: `Code ${String(at)} of ${String(count)}` })).toBeVisible();
       photos.push(await code().screenshot());
@@ -97,8 +102,19 @@ describe('when the old device shows its state as QR codes', () => {
 });
 
 describe('when the new device reads the codes', () => {
-  it('counts the scanned codes in any order', async () => {
+  it('films in full detail once a refused camera is allowed, and says that another code is of no use', async () => {
     await fresh.getByRole('link', { name: 'Scan the old device' }).click();
+    await fresh.getByRole('button', { name: 'Scan QR code' }).click();
+    await expectText("The camera isn't available");
+    await fresh.context().grantPermissions(['camera']);
+    await fresh.getByRole('button', { name: 'Scan QR code' }).click();
+    await expectText('This code is not for a move');
+    expect(await fresh.getByText("The camera isn't available").count()).toBe(0);
+    expect(await fresh.locator('video').evaluate((video: HTMLVideoElement) => video.videoHeight)).toBe(720);
+    await fresh.getByRole('button', { name: 'Stop camera' }).click();
+  });
+
+  it('counts the scanned codes in any order', async () => {
     await expectText('No codes scanned yet.');
     for (const [at, photo] of photos.toReversed().entries()) {
       await takePhoto(photo);
@@ -116,17 +132,29 @@ describe('when the new device reads the codes', () => {
     await reviewInBothLanguages(fresh, 'transfer-words');
   });
 
-  it('imports the keys with the one-time password, ignoring numbering and case', async () => {
+  it('takes the password with numbering and capitals, and calls the move done only after a check-up', async () => {
     const words = (await wordsShown()).map(
       (word, at) => `${String(at + 1)}. ${word.replace(/\W|\d/g, '').toUpperCase()}`,
     );
     await fresh.getByLabel('Words shown on the old device').fill(words.join(' '));
+    // Each guardian answers the request for the omitted statements, and no later one.
+    const asked = new Set<string>();
+    await fresh.context().route('**/v1/owner/check-up', (route) => {
+      const url = route.request().url();
+      if (asked.has(url)) return route.abort();
+      asked.add(url);
+      return route.continue();
+    });
     await fresh.getByRole('button', { name: 'Import keys' }).click();
-    await expectText('Keys imported');
+    await expectText('The move is not done yet');
+    await reviewInBothLanguages(fresh, 'transfer-unfinished');
+    await fresh.context().unrouteAll();
+    await fresh.getByRole('button', { name: 'Check again' }).click();
+    await expectText('The move is done');
     await reviewer.look(fresh, 'transfer-done');
     await fresh.getByRole('link', { name: 'Go to the start page' }).click();
     await fresh.getByRole('link', { name: /^My backups/ }).click();
-    await expectText('3 of 3 guardians confirmed that they hold their part');
+    await expect(fresh.getByText('3 of 3 guardians confirmed that they hold their part').first()).toBeVisible();
   });
 });
 

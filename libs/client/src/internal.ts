@@ -48,6 +48,7 @@ export * from './core/state/enrolment-state.js';
 export * from './core/state/store.js';
 export * from './core/transport.js';
 export * from './device/export-state.js';
+export * from './device/move.js';
 export * from './device/federation-view.js';
 export * from './device/unrestored.js';
 export * from './device/views.js';

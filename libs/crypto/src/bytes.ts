@@ -1,5 +1,5 @@
 /** Byte strings and their encodings: base64url, hex and UTF-8. */
-import { base64urlnopad, hex } from '@scure/base';
+import { base32nopad, base64urlnopad, hex } from '@scure/base';
 import { CryptoError } from './errors.js';
 
 /** Not backed by a `SharedArrayBuffer`, as WebCrypto requires. Functions return these and accept any `Uint8Array`. */
@@ -25,6 +25,24 @@ export function decodeBase64url(text: string): Bytes {
   } catch {
     // The library's error quotes the text, which may be a secret.
     throw new CryptoError('BYTES_MALFORMED', 'base64url text has a wrong character, length or ending');
+  }
+}
+
+/** Encodes bytes as base32 in capitals, without padding (RFC 4648 §6). Not constant time. */
+export function encodeBase32(bytes: Uint8Array): string {
+  return base32nopad.encode(bytes);
+}
+
+/**
+ * Decodes what {@link encodeBase32} writes, and nothing else.
+ *
+ * @throws CryptoError BYTES_MALFORMED
+ */
+export function decodeBase32(text: string): Bytes {
+  try {
+    return base32nopad.decode(text);
+  } catch {
+    throw new CryptoError('BYTES_MALFORMED', 'base32 text has a wrong character, length or ending');
   }
 }
 

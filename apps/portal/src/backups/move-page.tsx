@@ -22,10 +22,16 @@ function Import(): React.JSX.Element {
     setPassphrase('');
     setDone(true);
   };
-  if (isDone) return <TakenOver text={t('move.inDoneText')} />;
+  if (isDone) return <TakenOver title={t('move.inDoneTitle')} text={t('move.inDoneText')} />;
   return (
     <SectionCard title={t('move.inTitle')} text={t('move.inText')}>
-      <TakeOverForm exported={text} passphrase={passphrase} onDone={finish}>
+      <TakeOverForm
+        onImport={(client, replace, options) =>
+          client.importState(text, { ...(passphrase !== '' && { passphrase }), replace }, options)
+        }
+        isDisabled={text.trim() === ''}
+        onDone={finish}
+      >
         <Group>
           <FileButton accept="text/plain" onChange={(file) => void file?.arrayBuffer().then(decode).then(setText)}>
             {(button) => (

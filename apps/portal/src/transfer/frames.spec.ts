@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { collectFrame, framesOf, MAX_FRAMES, textOf, type Collected } from './frames.js';
 
 const exported = fc.string({
-  unit: fc.constantFrom('a', 'Z', '0', '-', '_', ':'),
+  unit: fc.constantFrom('A', 'Z', '2', '7'),
   minLength: 1,
   maxLength: 5000,
   size: 'max',
@@ -34,13 +34,13 @@ describe('when a text is split into QR frames', () => {
   });
 
   it('has no frames if it needs more than MAX_FRAMES', () => {
-    expect(framesOf('a'.repeat(700 * MAX_FRAMES))).toHaveLength(MAX_FRAMES);
-    expect(framesOf('a'.repeat(700 * MAX_FRAMES + 1))).toEqual([]);
+    expect(framesOf('A'.repeat(700 * MAX_FRAMES))).toHaveLength(MAX_FRAMES);
+    expect(framesOf('A'.repeat(700 * MAX_FRAMES + 1))).toEqual([]);
   });
 });
 
 describe('when other codes are scanned during a transfer', () => {
-  const frames = framesOf('ab:-'.repeat(400));
+  const frames = framesOf('AB27'.repeat(400));
   const some = collect(frames.slice(0, 2));
   const [first = ''] = frames;
 
@@ -58,8 +58,8 @@ describe('when other codes are scanned during a transfer', () => {
     ['an index beyond the count', first.replace('/1/3/', '/4/3/')],
     ['index zero', first.replace('/1/3/', '/0/3/')],
     ['a count above the maximum', first.replace('/1/3/', '/1/201/')],
-    ['an oversized part', `${first}a`],
-    ['another version', first.replace('wt1', 'wt2')],
+    ['an oversized part', `${first}A`],
+    ['another version', first.replace('WT2', 'WT3')],
   ])('ignores a frame with %s', (_, read) => {
     expect(collectFrame(some, read)).toBe(some);
     expect(collectFrame(null, read)).toBeNull();
@@ -72,13 +72,13 @@ describe('when other codes are scanned during a transfer', () => {
   it('returns no text before the last frame, and restarts if a frame was forged', () => {
     expect(textOf(null)).toBeNull();
     expect(textOf(some)).toBeNull();
-    expect(collect([first.replace('ab:-', 'ab:_'), ...frames])).toBeNull();
+    expect(collect([first.replace('AB27', 'AB26'), ...frames])).toBeNull();
   });
 });
 
 describe('when one scan of a frame is damaged', () => {
   it('gives the original text after further rounds, or keeps waiting, but never another text', async () => {
-    const text = 'ab:-'.repeat(400);
+    const text = 'AB27'.repeat(400);
     const frames = framesOf(text);
     const edits = fc.tuple(fc.nat(2), fc.oneof(fc.nat(20), fc.nat(700)), fc.nat(2), fc.string({ maxLength: 2 }));
     const outcomes = (await fc.sample(edits, { seed: 1, numRuns: 300 })).map(([which, at, removed, added]) => {

@@ -1,12 +1,15 @@
-/** Encodes a text as QR frames, `wt1/<transfer>/<place>/<count>/<part>`; decodes them in any order, with repeats. */
-import { encodeBase64url, sha256, utf8 } from '@wardkeep/crypto/internal';
+/**
+ * Encodes a text as QR frames, `WT2/<transfer>/<place>/<count>/<part>`; decodes them in any order, with repeats.
+ * A frame has only capitals, digits and slashes, which take 5.5 bits each in a QR code instead of 8.
+ */
+import { encodeBase32, sha256, utf8 } from '@wardkeep/crypto/internal';
 
-/** Maximum characters per frame that a camera can still resolve. */
+/** Characters per frame. They fit a code of 77 modules a side (version 15), which a cheap camera resolves. */
 const PART = 700;
 /** Nobody holds a phone still for more frames than this. */
 export const MAX_FRAMES = 200;
 const ID_CHARACTERS = 8;
-const FRAME = /^wt1\/([\w-]{8})\/([1-9]\d{0,2})\/([1-9]\d{0,2})\/([\w:-]{1,700})$/;
+const FRAME = /^WT2\/([A-Z2-7]{8})\/([1-9]\d{0,2})\/([1-9]\d{0,2})\/([A-Z2-7]{1,700})$/;
 
 export interface Collected {
   readonly id: string;
@@ -15,17 +18,19 @@ export interface Collected {
   readonly parts: ReadonlyMap<number, string>;
 }
 
-const idOf = (text: string): string => encodeBase64url(sha256(utf8(text))).slice(0, ID_CHARACTERS);
+const idOf = (text: string): string => encodeBase32(sha256(utf8(text))).slice(0, ID_CHARACTERS);
 
-/** Splits the output of `exportState` (letters, digits, `-`, `_`, `:`). Returns no frames if it is too long. */
+/** Splits the output of `exportMove` (base32). Returns no frames if it is too long. */
 export function framesOf(text: string): readonly string[] {
   const count = Math.ceil(text.length / PART);
   if (count > MAX_FRAMES) return [];
-  const head = `wt1/${idOf(text)}`;
+  const head = `WT2/${idOf(text)}`;
   return Array.from({ length: count }, (_, at) => {
     return `${head}/${String(at + 1)}/${String(count)}/${text.slice(at * PART, (at + 1) * PART)}`;
   });
 }
+
+export const isFrame = (read: string): boolean => FRAME.test(read);
 
 /** The reassembled text, or null while frames are missing. */
 export function textOf(collected: Collected | null): string | null {

@@ -1,20 +1,26 @@
 import { checkSeedPhrase } from '@wardkeep/client/internal';
 import { Button, Group, Progress, Text, TextInput } from '@mantine/core';
-import { AS_TYPED, Icon, Page, QrReader, SectionCard } from '@wardkeep/ui';
+import { AS_TYPED, ErrorText, Icon, Page, QrReader, SectionCard } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { useDetour } from './bring-key.js';
-import { collectFrame, textOf, type Collected } from './frames.js';
-import { TakenOver, TakeOverForm } from './take-over.js';
+import { collectFrame, isFrame, textOf, type Collected } from './frames.js';
+import { MoveResult } from './move-result.js';
+import { TakeOverForm } from './take-over.js';
 
 /** Asks for the transfer words. Accepts numbering, capitals and four-letter prefixes. */
 function Words({ exported, onDone }: { readonly exported: string; readonly onDone: () => void }): React.JSX.Element {
   const { t } = useTranslation('later');
   const [typed, setTyped] = useState('');
+  const passphrase = checkSeedPhrase(typed).words.join(' ');
   return (
     <SectionCard title={t('transfer.words')} text={t('transfer.typeText')}>
-      <TakeOverForm exported={exported} passphrase={checkSeedPhrase(typed).words.join(' ')} onDone={onDone}>
+      <TakeOverForm
+        onImport={(client, replace, options) => client.importMove(exported, { passphrase, replace }, options)}
+        isDisabled={passphrase === ''}
+        onDone={onDone}
+      >
         <TextInput
           label={t('transfer.typed')}
           {...AS_TYPED}
@@ -33,8 +39,13 @@ export default function ScanPage(): React.JSX.Element {
   const detour = useDetour();
   const [collected, setCollected] = useState<Collected | null>(null);
   const [isDone, setDone] = useState(false);
+  const [isForeign, setForeign] = useState(false);
   const exported = textOf(collected);
   const [read, count] = [collected?.parts.size ?? 0, collected?.count ?? 1];
+  const take = (text: string): void => {
+    setForeign(!isFrame(text));
+    setCollected((before) => collectFrame(before, text));
+  };
   const finish = (): void => {
     setCollected(null);
     setDone(true);
@@ -42,7 +53,7 @@ export default function ScanPage(): React.JSX.Element {
   if (isDone) {
     return (
       <Page title={t('transfer.scan')}>
-        <TakenOver text={t('transfer.doneText')} />
+        <MoveResult />
       </Page>
     );
   }
@@ -50,7 +61,8 @@ export default function ScanPage(): React.JSX.Element {
     <Page title={t('transfer.scan')} text={t('transfer.scanText')}>
       {exported === null ? (
         <SectionCard title={t('transfer.codes')}>
-          <QrReader isSeries onText={(text) => setCollected((before) => collectFrame(before, text))} />
+          <QrReader isSeries onText={take} />
+          {isForeign ? <ErrorText>{t('transfer.foreign')}</ErrorText> : null}
           <Progress value={(100 * read) / count} size="lg" aria-label={t('transfer.codes')} />
           <Text role="status">{read === 0 ? t('transfer.readNothing') : t('transfer.read', { read, count })}</Text>
         </SectionCard>

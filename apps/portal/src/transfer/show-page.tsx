@@ -53,7 +53,7 @@ export default function ShowPage(): React.JSX.Element {
   const show = (): void => {
     void task.run(async (client, options) => {
       const words = sixWords(systemRng.bytes(32));
-      setShown({ words, frames: framesOf(await client.exportState(words.join(' '), options)) });
+      setShown({ words, frames: framesOf(await client.exportMove(words.join(' '), options)) });
     });
   };
   return (
@@ -77,6 +77,7 @@ export default function ShowPage(): React.JSX.Element {
           <SectionCard title={t('transfer.words')} text={t('transfer.wordsText')}>
             <SecretWords kind="other" words={shown.words} label={t('transfer.words')} />
           </SectionCard>
+          <SectionCard title={t('transfer.keep')} text={t('transfer.keepText')} />
         </>
       )}
       <Button size="lg" variant="default" leftSection={<Icon name="back" />} component={Link} to="/move">

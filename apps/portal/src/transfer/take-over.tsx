@@ -1,5 +1,6 @@
 /** The last step of moving to a new device, by file or by camera. */
 import { Button, Checkbox, Group, Stack } from '@mantine/core';
+import type { BrowserClient, CallOptions } from '@wardkeep/client/browser';
 import { errorCode, ErrorNotice, Form, SectionCard } from '@wardkeep/ui';
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -10,23 +11,22 @@ import { StorageWarning } from '../shell/storage-warning.js';
 import { useDetour } from './bring-key.js';
 
 interface TakeOverFormProps {
-  readonly exported: string;
-  /** Empty for an unencrypted export. */
-  readonly passphrase: string;
+  readonly onImport: (client: BrowserClient, replace: boolean, options: CallOptions) => Promise<unknown>;
+  readonly isDisabled?: boolean;
   readonly onDone: () => void;
   readonly children: ReactNode;
 }
 
 /** Imports another device's state. Replaces existing state only after confirmation. */
-export function TakeOverForm({ exported, passphrase, onDone, children }: TakeOverFormProps): React.JSX.Element {
+export function TakeOverForm(props: TakeOverFormProps): React.JSX.Element {
+  const { onImport, isDisabled = false, onDone, children } = props;
   const { t } = useTranslation('later');
   const task = useTask();
   const [replaces, setReplaces] = useState(false);
   const isTaken = errorCode(task.error) === 'STATE_NOT_EMPTY';
   const take = (): void => {
     void task.run(async (client, options) => {
-      const given = passphrase === '' ? {} : { passphrase };
-      await client.importState(exported, { ...given, replace: replaces }, options);
+      await onImport(client, replaces, options);
       onDone();
     });
   };
@@ -44,7 +44,7 @@ export function TakeOverForm({ exported, passphrase, onDone, children }: TakeOve
           />
         ) : null}
         <Group>
-          <Button type="submit" loading={task.isRunning} disabled={exported.trim() === ''}>
+          <Button type="submit" loading={task.isRunning} disabled={isDisabled}>
             {t('move.take')}
           </Button>
         </Group>
@@ -53,14 +53,14 @@ export function TakeOverForm({ exported, passphrase, onDone, children }: TakeOve
   );
 }
 
-export function TakenOver({ text }: { readonly text: string }): React.JSX.Element {
+export function TakenOver({ title, text }: { readonly title: string; readonly text: string }): React.JSX.Element {
   const { t } = useTranslation('later');
   const { isBusy, error } = useNewAddresses();
   const { wayBack } = useDetour();
   const next = t(wayBack ? 'shell.next' : 'shell.toStart');
   return (
     <>
-      <SectionCard title={t('move.inDoneTitle')} text={wayBack ? t('move.bring.done') : text}>
+      <SectionCard title={title} text={wayBack ? t('move.bring.done') : text}>
         <ErrorNotice error={error} />
         <Group>
           {/* The start page leads owners to their backups and claimants to their claims. */}

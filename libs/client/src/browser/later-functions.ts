@@ -8,6 +8,7 @@ export { sendEvidence } from '../claimant/send-evidence.js';
 export { withdrawClaim } from '../claimant/withdraw-claim.js';
 export { joinClaim } from '../executor/join-claim.js';
 export { exportPlainState, exportState, importState } from '../device/export-state.js';
+export { exportMove, importMove } from '../device/move.js';
 export { changeOwnerContact } from '../owner/change-owner-contact.js';
 export { previewPolicyChange, changePolicyChecked } from '../owner/changes/checked-policy.js';
 export { previewRenewal, renew } from '../owner/changes/renew.js';

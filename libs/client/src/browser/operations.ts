@@ -106,6 +106,10 @@ export const OPERATIONS = {
   exportState: shared(1),
   exportPlainState: shared(0),
   importState: exclusive(2),
+  /** A short export for QR codes, without what the guardians return. It is no key file. */
+  exportMove: shared(1),
+  /** Fetches what `exportMove` omitted, and imports the state. The move is done once a `checkUp` `isHeard`. */
+  importMove: exclusive(2),
   /** Deletes this origin's stored state and its encryption key. */
   forgetDevice: exclusive(0),
 } satisfies { [Name in keyof typeof functions]: Operation<Required<Parameters<Bound<Name>>>['length']> };

@@ -81,6 +81,7 @@ export const requestErasure = later('requestErasure');
 export const changeOwnerContact = later('changeOwnerContact');
 export const exportState = later('exportState');
 export const exportPlainState = later('exportPlainState');
+export const exportMove = later('exportMove');
 export const openClaim = later('openClaim');
 export const recallGuess = later('recallGuess');
 export const joinClaim = later('joinClaim');
@@ -138,6 +139,11 @@ export const checkWallets = async (context: WorkerContext, wallets: readonly Fed
 
 export async function importState(context: WorkerContext, text: string, options?: ImportOptions) {
   await later('importState')(context, text, options);
+  return deviceOverview(context);
+}
+
+export async function importMove(context: WorkerContext, text: string, options: Parameters<Later['importMove']>[2]) {
+  await later('importMove')(context, text, options);
   return deviceOverview(context);
 }
 

@@ -61,6 +61,8 @@ export const CLIENT_ERROR_CODES = [
   'STATE_BUSY',
   /** An import would replace existing device state. */
   'STATE_NOT_EMPTY',
+  /** A move omits statements that the guardians no longer return. */
+  'STATE_OUTDATED',
   /** The passphrase is wrong, or the encrypted data was altered. */
   'PASSPHRASE_WRONG',
   /** A passphrase is required, or is too short. */
