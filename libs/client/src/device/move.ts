@@ -132,11 +132,12 @@ async function restoreOmitted(context: ClientContext, state: MovedState, from: S
   const restore = async (part: Part, find: (search: Search) => Promise<Returned>): Promise<void> => {
     const digests = textsOf(part).flatMap((text) => omittedDigest(text) ?? []);
     const { texts, outcomes } = await find({ digests, need: 1 });
-    if (digests.every((digest) => texts.has(digest)))
-      return replaceTexts(part, (text) => texts.get(omittedDigest(text) ?? '') ?? text);
-    const got = outcomes.filter(({ kind }) => kind === 'ok').length;
-    if (got < enough) throw new TooFewGuardiansError('move', enough, got, outcomes);
-    throw new InputError('STATE_OUTDATED', 'the backups or guardians have changed since the export: export again');
+    if (digests.some((digest) => !texts.has(digest))) {
+      const got = outcomes.filter(({ kind }) => kind === 'ok').length;
+      if (got < enough) throw new TooFewGuardiansError('move', enough, got, outcomes);
+      throw new InputError('STATE_OUTDATED', 'the backups or guardians have changed since the export: export again');
+    }
+    replaceTexts(part, (text) => texts.get(omittedDigest(text) ?? '') ?? text);
   };
   const own = federationIn(state, federationId);
   const nodes = guardians.map(({ index, urls }) => new GuardianApi(index, urls, context.transport));
