@@ -57,7 +57,7 @@ describe('when a pipe has turned letters into question marks', () => {
   it('accepts question marks beside letters that survived the pipe', async () => {
     const terminal = fakeTerminal('где лодка ?????');
     expect(await readMemorable('-', terminal, { isNew: true })).toBe('где лодка ?????');
-    expect(terminal.said.err).toBe('');
+    expect(terminal.said.err).not.toContain('Warning');
   });
 });
 
@@ -70,6 +70,15 @@ describe('when a new passphrase is read', () => {
     expect(await readNewPassphrase(file, terminal, 'passphrase')).toBe('Grüße aus Köln');
     expect(terminal.said.err).toEqual(advice);
   });
+});
+
+it.each([
+  ['memorable', 'wardkeep rehearse'],
+  ['phrase', 'wardkeep test-phrase'],
+] as const)('names the command that tests a new %s file by typing', async (what, command) => {
+  const terminal = fakeTerminal('Grüße aus Köln');
+  await readMemorable('-', terminal, { isNew: true, what });
+  expect(terminal.said.err).toContain(`once by typing it (${command})`);
 });
 
 describe('when a passphrase file ends in a blank line', () => {

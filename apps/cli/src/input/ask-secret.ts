@@ -52,17 +52,27 @@ async function readExisting(file: string | undefined, terminal: Terminal, what: 
   return askSecret(terminal, PROMPTS[what]);
 }
 
+/** No decoder sees every misreading: `ß…` in Windows-1252 is also valid UTF-8. */
+const TEST_BY_TYPING = {
+  memorable: 'Test the new memorable information once by typing it (wardkeep rehearse)',
+  phrase: 'Test the new phrase once by typing it (wardkeep test-phrase)',
+  passphrase: 'Test the new passphrase once by typing it',
+  password: 'Test the new password once by typing it',
+} as const;
+
 function readNew(
   file: string,
   terminal: Terminal,
-  what: string,
+  what: keyof typeof TEST_BY_TYPING,
   parse = (text: string, _name: string) => text,
 ): Promise<string> {
   return readWith(file, terminal, what, (bytes, name) => {
     const text = parseNewSecretFile(bytes, name);
     if (file === '-' && findLostLetters(text) !== null)
       terminal.err(`Warning: check that the ${name} arrived unchanged. ${LOST_LETTERS_CAUSE}.\n`);
-    return parse(text, name);
+    const parsed = parse(text, name);
+    terminal.err(`${TEST_BY_TYPING[what]}: a file can hold other characters than it shows.\n`);
+    return parsed;
   });
 }
 
@@ -112,8 +122,6 @@ export async function readPassphrase(
   return text.replace(what === 'passphrase' ? /\r?\n$/ : /^[\r\n]+|[\r\n]+$/g, '');
 }
 
-const TEST_BY_TYPING = 'Test the new passphrase once by typing it: a file can hold other characters than it shows.\n';
-
 /**
  * Reads a new passphrase or password.
  *
@@ -125,12 +133,7 @@ export async function readNewPassphrase(
   terminal: Terminal,
   what: 'passphrase' | 'password',
 ): Promise<string> {
-  if (file !== undefined) {
-    const passphrase = await readNew(file, terminal, what, parseNewPassphrase);
-    // No decoder sees every misreading: `ß…` in Windows-1252 is also valid UTF-8.
-    if (what === 'passphrase') terminal.err(TEST_BY_TYPING);
-    return passphrase;
-  }
+  if (file !== undefined) return readNew(file, terminal, what, parseNewPassphrase);
   requireInteractive(terminal, what);
   const text = await askSecret(terminal, `New ${what} (hidden): `, true);
   const fault = findPassphraseFault(text);
