@@ -62,6 +62,12 @@ describe('when a secret file has a mistake', () => {
   });
 });
 
+it('says of any file, whatever its format, that heirs also need its password', async () => {
+  const wallet = write('default_wallet', Buffer.from(`BIE1${'locked '.repeat(40)}`).toString('base64'));
+  expect(await read(wallet)).toMatchObject({ codes: [], err: expect.stringContaining('your heirs will also need') });
+  expect((await read(write('pin.txt', '1234'), { kind: ['note'] })).err).not.toContain('password');
+});
+
 describe('when two formats fit a seed', () => {
   const seed = 'couch fancy holiday unit thrive scene balance satisfy bulb will soul approve';
   const file = write('both.txt', seed);

@@ -15,7 +15,6 @@ const ADVICE: Readonly<Record<SecretWarning, string>> = Object.freeze({
   'address-only':
     'This is an address. It receives money, but can’t restore a wallet. Protect the seed or private key instead.',
   'needs-password': 'This only works with its password. Protect the password too.',
-  'may-need-password': 'This PDF may need a password. If it asks for one, protect the password too.',
   'needs-account':
     'Only the password manager’s account can open this export. Export it again with a password of its own, and protect that password too.',
   'one-of-several': 'This is one of several parts. Restoring the wallet takes enough of them.',
@@ -40,6 +39,9 @@ const ADVICE: Readonly<Record<SecretWarning, string>> = Object.freeze({
   'database-may-be-in-use':
     'If this database is in use, the file may be incomplete. Close its app, or export a backup.',
 });
+
+/** Said of every file, because no list of locked formats is complete. */
+const FILE_PASSWORD = 'If a file has a password, you and your heirs will also need that, so protect it too.\n';
 
 function hasJournal(file: string): boolean | undefined {
   if (file === '-' || !existsSync(file) || !statSync(file).isFile()) return undefined;
@@ -82,6 +84,7 @@ export async function reviewSecrets(
   const secretWarnings = found.filter(({ code }) => !isAnswered(code));
   for (const { label, code } of secretWarnings) terminal.err(`Warning about “${label}”: ${ADVICE[code]}\n`);
   if (secretWarnings.length > 0) terminal.err('Files are saved as they are. To correct one later: wardkeep renew\n');
+  if (secrets.some(({ kind }) => kind === 'file')) terminal.err(FILE_PASSWORD);
   const named = app === '' ? [] : [{ label: 'Wallet app', kind: WALLET_APP_KIND, bytes: SecretBytes.from(utf8(app)) }];
   return { secrets: [...secrets, ...named], secretWarnings };
 }

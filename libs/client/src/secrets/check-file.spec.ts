@@ -39,19 +39,15 @@ describe('a file that needs something else to open', () => {
   });
 
   it.each([
-    ['an export with a password', json({ passwordProtected: true, ...encrypted, data: '' })],
-    ['a KeePass database', Uint8Array.of(0x03, 0xd9, 0xa2, 0x9a, 0x67, 0xfb, 0x4b, 0xb5, 0, 0, 4, 0)],
-    ['an age file', utf8('age-encryption.org/v1\n-> scrypt AAAA 18\n')],
-    ['a PEM key', utf8('-----BEGIN ENCRYPTED PRIVATE KEY-----\r\nAAAA')],
-    ['an Ethereum keystore', json({ address: `0x${'a1'.repeat(20)}`, crypto: { kdfparams: {} } })],
+    ['an export', json({ passwordProtected: true, ...encrypted, data: '' })],
     ['a zip archive', zip(1)],
-  ])('is said to need its password if it is %s', async (_, bytes) => {
-    expect(await check(bytes)).toEqual(['needs-password']);
-  });
-
-  it('may need its password if it is an encrypted PDF', async () => {
-    expect(await check(utf8('%PDF-1.7\ntrailer <</Encrypt 5 0 R>>\n%%EOF\n'))).toEqual(['may-need-password']);
-  });
+    ['a PDF', utf8('%PDF-1.7\ntrailer <</Encrypt 5 0 R>>\n%%EOF\n')],
+  ])(
+    'gets no warning of its own if it is %s with a password, since the apps mention one for every file',
+    async (_, bytes) => {
+      expect(await check(bytes)).toEqual([]);
+    },
+  );
 });
 
 it.each([

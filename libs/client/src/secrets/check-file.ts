@@ -1,5 +1,5 @@
 /** Recognises files that do not hold what their owner believes. */
-import { findEvidenceType, findPdfDoubts, findZipDoubts, skimText } from '@wardkeep/protocol/internal';
+import { findEvidenceType, findPdfDoubts, isZipCutShort, skimText } from '@wardkeep/protocol/internal';
 import type { SecretWarning } from './secret-warning.js';
 
 const LINK_EXTENSIONS = [
@@ -31,17 +31,9 @@ const LINK_CONTENTS = [
 const BARE_URL = /^https?:\/\/\S+$/i;
 /** What a file with the extension of a shortcut holds: an address, or Apple's binary property list. */
 const SHORTCUT_CONTENTS = /:\/\/|^bplist/;
-/** Files that open only with a password: KeePass databases, age files, PEM keys, Ethereum keystores and Bitwarden's exports. */
-const LOCKED_CONTENTS = [
-  // The text is decoded as UTF-8, which turns KeePass's bytes 03 D9 A2 9A 67 FB 4B B5 into this.
-  /^.\u0662\ufffd[e-g]\ufffdK\ufffd/,
-  /^age-encryption\.org\/v1\n-> scrypt /,
-  /^\s*-----BEGIN ENCRYPTED PRIVATE KEY-----/,
-  /"kdfparams"\s*:/,
-  /"passwordProtected"\s*:\s*true/,
-];
 /** Bitwarden's encrypted export. Without a password of its own, it is encrypted with the key of the account. */
 const ACCOUNT_EXPORT = /"encKeyValidation_DO_NOT_EDIT"\s*:/;
+const OWN_PASSWORD = /"passwordProtected"\s*:\s*true/;
 /** The byte of SQLite's header that is 2 if changes go to a write-ahead log first. */
 const SQLITE_WAL_OFFSET = 18;
 
@@ -75,10 +67,11 @@ export function isShortcut(file: FileToCheck, text: string): boolean {
 
 function findContentWarnings(bytes: Uint8Array, text: string): SecretWarning[] {
   if (isBlank(bytes)) return ['blank-file'];
-  if (findEvidenceType(bytes) === 'application/pdf') return findPdfDoubts(bytes);
-  if (text.startsWith('PK\u0003\u0004')) return findZipDoubts(bytes);
-  if (LOCKED_CONTENTS.some((content) => content.test(text))) return ['needs-password'];
-  return ACCOUNT_EXPORT.test(text) ? ['needs-account'] : [];
+  const isCut = text.startsWith('PK\u0003\u0004')
+    ? isZipCutShort(bytes)
+    : findEvidenceType(bytes) === 'application/pdf' && findPdfDoubts(bytes).includes('cut-short');
+  if (isCut) return ['cut-short'];
+  return ACCOUNT_EXPORT.test(text) && !OWN_PASSWORD.test(text) ? ['needs-account'] : [];
 }
 
 /** @param text - the start of the file, decoded */

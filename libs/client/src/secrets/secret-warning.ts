@@ -22,10 +22,8 @@ export type SecretWarning =
   | 'public-key'
   /** There are only addresses, which cannot restore a wallet. */
   | 'address-only'
-  /** The seed, key or file is encrypted. */
+  /** The seed or key is encrypted. Files get no such warning, because any of them may have a password: say so for all. */
   | 'needs-password'
-  /** A PDF is encrypted. It opens without a password if only printing or editing is restricted. */
-  | 'may-need-password'
   /** Only the account that exported this file from a password manager can open it. */
   | 'needs-account'
   /** A share needs others, or a descriptor has too few private keys to spend. */

@@ -1,4 +1,4 @@
-/** Tells from a few markers that a PDF or a zip archive may be locked or cut short. Neither is parsed. */
+/** Tells from a few markers that a PDF may be locked, or that a PDF or zip archive is cut short. Neither is parsed. */
 import { utf8 } from '@wardkeep/crypto/internal';
 
 export type PdfDoubt = 'may-need-password' | 'cut-short';
@@ -26,12 +26,10 @@ export function findPdfDoubts(bytes: Uint8Array): PdfDoubt[] {
   return [...(isLocked ? (['may-need-password'] as const) : []), ...(isCut ? (['cut-short'] as const) : [])];
 }
 
-const ZIP_FLAGS_OFFSET = 6;
 /** The record that ends an archive has 22 bytes, and a comment of up to 65,535. */
 const ZIP_END_BYTES = 22 + 65_535;
 
-/** APPNOTE.TXT, 4.3.16 and 4.4.4. Only the first entry is looked at. Word and LibreOffice documents are archives too. */
-export function findZipDoubts(bytes: Uint8Array): ('needs-password' | 'cut-short')[] {
-  if (findEndOf(bytes.subarray(-ZIP_END_BYTES - 1), 'PK\u0005\u0006') === null) return ['cut-short'];
-  return ((bytes[ZIP_FLAGS_OFFSET] ?? 0) & 1) === 1 ? ['needs-password'] : [];
+/** APPNOTE.TXT, 4.3.16. Word and LibreOffice documents are archives too. */
+export function isZipCutShort(bytes: Uint8Array): boolean {
+  return findEndOf(bytes.subarray(-ZIP_END_BYTES - 1), 'PK\u0005\u0006') === null;
 }

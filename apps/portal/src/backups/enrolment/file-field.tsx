@@ -53,6 +53,7 @@ export function FileField({ file, limit, onChange }: FileFieldProps): React.JSX.
           ? t('secret.noFile', { limit: format.mostBytes(limit) })
           : t('secret.chosenFile', { name: file.name, size: format.bytes(file.size) })}
       </Text>
+      {file === null || fault !== null ? null : <Text size="sm">{t('secret.filePassword')}</Text>}
       {fault === null ? null : <ErrorText>{t(`secret.faults.${fault}`, { limit: format.mostBytes(limit) })}</ErrorText>}
     </div>
   );
