@@ -68,7 +68,7 @@ const KINDS: Readonly<Record<string, Kind>> = {
     ],
   },
   'Keys, notes and files to back up': {
-    marks: /\b(?:isWifKey|isExtendedKey|isBech32Of|isBase58Address|findZipDoubts)\(|[bB]ase58/,
+    marks: /\b(?:isWifKey|isExtendedKey|isBech32Of|isBase58Address|isZipCutShort)\(|[bB]ase58/,
     parts: [
       ...['keys', 'addresses', 'check-file'].map((name) => `${CLIENT}/secrets/${name}.ts`),
       `${PROTOCOL}/input/file-markers.ts`,
@@ -101,7 +101,7 @@ const KINDS: Readonly<Record<string, Kind>> = {
   'Passphrases and passwords': {
     marks: /pass(?:phrase|word)\.(?:normalize|trim|replace|toLowerCase)\(/i,
     // Its format derives the key from the NFKC form of the reader's result.
-    parts: [`${CLIENT}/device/export-state.ts`],
+    parts: [`${CLIENT}/device/sealed-state.ts`],
   },
   'Invites and codes': {
     marks: /\bfindCode\(|\bdecodeBech32m\(/,
@@ -128,7 +128,11 @@ const KINDS: Readonly<Record<string, Kind>> = {
     // Tells a sheet from a passphrase, and asks for its check code.
     parts: ['apps/cli/src/share-files/emergency-input.ts'],
   },
-  'Unseal keys': { marks: /['"]wu1?['"]|\bwu1/ },
+  'Unseal keys': {
+    marks: /['"]wu1?['"]|\bwu1/,
+    // Picks the lines to send to the reader.
+    parts: ['apps/cli/src/seal/node-secrets.ts'],
+  },
   'Share files': { marks: /\b(?:openContainer|dearmorAge)\(/, parts: [`${PROTOCOL}/share-files/`] },
   'Key files of devices': {
     marks: /wardkeep-state(?:-plain)?:/,

@@ -134,10 +134,11 @@ describe("when operators manage a node's key source on the command line", () => 
     ({ unsealKeys: cancelled } = await guardian(...set));
     expect(cancelled).toHaveLength(3);
     expect(await guardian('key-source', 'cancel')).toMatchObject({ kind: 'file', change: null });
-    ({ unsealKeys: keys } = await guardian(...set));
+    const { stdout: printed } = await wardkeepText(['guardian', ...set, '--dir', dir()]);
+    keys = printed.match(/wu1\w+/g)!;
     const some = await withInput(`${keys[0]!}\n`, 'key-source', 'verify', '--secrets-file', '-');
     expect(some.json).toMatchObject({ kind: 'file', change: { verified: 1, count: 3 } });
-    const all = await withInput(keys.join('\n'), 'key-source', 'verify', '--secrets-file', '-');
+    const all = await withInput(printed, 'key-source', 'verify', '--secrets-file', '-');
     expect(all.json).toMatchObject({ kind: 'unseal-keys', needed: 2, count: 3, change: null, keyFileLeft: false });
   });
 

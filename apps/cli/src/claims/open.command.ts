@@ -108,7 +108,7 @@ async function open(call: OpenCall, isForHeirs: boolean, continues?: StatementId
   const given = heir?.otherNames ?? [];
   const otherNames = heir === null || options.exactName ? given : withOtherSpellings(identity, given, Date.now());
   const more = {
-    ...(code === null ? {} : { admissionCode: code.trim() }),
+    ...(code === null ? {} : { admissionCode: code }),
     ...(heir === null ? {} : { heir: { ...heir, otherNames, continues } }),
   };
   const { opened, spellings, joined } = await withDevice(call, state, async (context) => {

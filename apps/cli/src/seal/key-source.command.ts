@@ -48,7 +48,7 @@ export function addKeySourceCommands(guardian: Command, session: Session): void 
       const node = consoleOf(options.dir);
       const view = await show(node);
       const secrets =
-        view.kind === 'file' ? null : await readNodeSecrets(options.currentFile, terminal, '--current-file');
+        view.kind === 'file' ? null : await readNodeSecrets(options.currentFile, terminal, '--current-file', view.kind);
       const present = secrets === null ? [] : await takeCurrent(view, secrets);
       const next = await readNextSource(kind.data, options, terminal);
       const change = (current: readonly string[]) => node.send('changeKeySource', { body: { present: current, next } });
@@ -72,7 +72,8 @@ export function addKeySourceCommands(guardian: Command, session: Session): void 
     async run({ options: { dir, secretsFile }, terminal }) {
       const node = consoleOf(dir);
       let view = await show(node);
-      const secrets = view.change === null ? null : await readNodeSecrets(secretsFile, terminal, '--secrets-file');
+      const secrets =
+        view.change === null ? null : await readNodeSecrets(secretsFile, terminal, '--secrets-file', view.change.kind);
       while (view.change !== null && secrets !== null) {
         const { verified, count } = view.change;
         const secret = await secrets.next(

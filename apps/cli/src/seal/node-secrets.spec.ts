@@ -15,6 +15,7 @@ async function unseal(file: Buffer, passphrase: string): Promise<string[]> {
     '-',
     { ...fakeTerminal(), readStandardInput: async () => Buffer.from(file) },
     '',
+    'passphrase',
   );
   const submit = async (text: string): Promise<void> => {
     if (text !== passphrase) throw new NodeError('UNSEAL_REFUSED', 'wrong passphrase or unseal keys');
@@ -46,7 +47,22 @@ describe("when a node's passphrase comes from a file", () => {
 
 describe('when several unseal keys are pasted at the prompt', () => {
   it('reads each line as one key', async () => {
-    const secrets = await readNodeSecrets(undefined, fakeTerminal('', ['one\ntwo']), '');
+    const secrets = await readNodeSecrets(undefined, fakeTerminal('', ['one\ntwo']), '', 'unseal-keys');
     expect([await secrets.next(''), await secrets.next(''), await secrets.next('')]).toEqual(['one', 'two', null]);
+  });
+});
+
+describe('when unseal keys come from a file', () => {
+  const [one, two] = ['q', 'p'].map((letter) => `wu1${letter.repeat(59)}`) as [string, string];
+  const mistyped = two.replace('wu1', 'wul');
+
+  it.each([
+    ['headings and advice', `Key source: a file.\nKey 1: ${one}\n${two}\nNext: verify`, [`Key 1: ${one}`, two]],
+    ['JSON', JSON.stringify({ kind: 'file', unsealKeys: [one, two] }), [one, two]],
+    ['a key with a wrong start, which the node must refuse', `${one}\n${mistyped}`, [one, mistyped]],
+    ['no key, which the node must refuse', 'my passphrase', ['my passphrase']],
+  ])('sends the right lines of one with %s', async (_, text, lines) => {
+    const secrets = await readNodeSecrets('-', fakeTerminal(text), '', 'unseal-keys');
+    for (const line of [...lines, null]) expect(await secrets.next('')).toBe(line);
   });
 });

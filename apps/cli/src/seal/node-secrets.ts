@@ -1,3 +1,4 @@
+import type { KeySourceKind } from '@wardkeep/operator';
 import { findPassphraseFault, findText, visibleLines } from '@wardkeep/protocol/internal';
 import { CliError, NodeError } from '../command/cli-error.js';
 import { askSecret } from '../input/ask-secret.js';
@@ -15,6 +16,19 @@ export interface NodeSecrets {
   readonly misread: string | null;
 }
 
+/** The start of an unseal key, or a word as long as a key whose start was mistyped. The node checks the rest. */
+const KEY_MARK = /\bwu1|[a-z\d]{50}/i;
+const QUOTED_KEY = /(?<=")wu1[a-z\d]+(?=")/g;
+
+/**
+ * Picks the unseal keys from what `key-source set` printed, also as JSON, or from a message that quotes it. Text
+ * without any is kept, so that the node says what is wrong with it.
+ */
+function keysAmong(lines: readonly string[]): string[] {
+  const keys = lines.flatMap((line) => line.match(QUOTED_KEY) ?? (KEY_MARK.test(line) ? line : []));
+  return keys.length === 0 ? [...lines] : keys;
+}
+
 /**
  * @param file - path, `-`, or undefined to prompt
  * @param option - the file's flag, for the error message
@@ -24,19 +38,22 @@ export async function readNodeSecrets(
   file: string | undefined,
   terminal: Terminal,
   option: string,
+  kind: KeySourceKind,
 ): Promise<NodeSecrets> {
+  const secretsIn = (text: string): string[] =>
+    kind === 'unseal-keys' ? keysAmong(visibleLines(text)) : visibleLines(text);
   if (file === undefined) {
     if (!terminal.isInteractive) throw new CliError('USAGE', `pass ${option} F, or - for standard input`);
     const pasted: string[] = [];
     const next = async (question: string): Promise<string | null> => {
-      if (pasted.length === 0) pasted.push(...visibleLines(await askSecret(terminal, question)));
+      if (pasted.length === 0) pasted.push(...secretsIn(await askSecret(terminal, question)));
       return pasted.shift() ?? null;
     };
     return { next, misread: null };
   }
   return readWith(file, terminal, 'secrets', (bytes) => {
     const lossy = bytes.toString('utf8');
-    const lines = visibleLines(findText(bytes) ?? lossy);
+    const lines = secretsIn(findText(bytes) ?? lossy);
     if (lines.length === 0) throw new CliError('FILE_INVALID', `the file of ${option} is empty`);
     const misread = lossy.split(/\r?\n/).find((line) => line.trim() !== '') ?? '';
     return { next: async () => lines.shift() ?? null, misread: misread.trim() === lines[0]?.trim() ? null : misread };

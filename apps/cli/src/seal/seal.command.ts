@@ -27,7 +27,7 @@ export function addSealCommands(group: Command, session: Session): void {
       const { opening } = await node.send('sealStatus');
       if (opening === null) return outcomeOf(opening);
       if (opening.kind === 'file') return outcomeOf((await unseal(node, {})).opening);
-      const secrets = await readNodeSecrets(secretsFile, terminal, '--secrets-file');
+      const secrets = await readNodeSecrets(secretsFile, terminal, '--secrets-file', opening.kind);
       const submit = opening.kind === 'passphrase' ? submitPassphrase : submitKeys;
       return outcomeOf(await submit(node, secrets, terminal, opening));
     },

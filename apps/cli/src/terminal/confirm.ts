@@ -1,3 +1,4 @@
+import { typedWords } from '@wardkeep/client/internal';
 import { CliError } from '../command/cli-error.js';
 import type { Terminal } from './terminal.js';
 import { joinLines } from './safe-terminal.js';
@@ -30,7 +31,7 @@ export function confirmFingerprint(lines: readonly string[], terminal: Terminal)
   return askYes(lines, question, 'pass --fingerprint "twelve words" as another guardian reads them to you', terminal);
 }
 
-/** Compares typed words, ignoring case and separators. */
+/** Compares typed words, ignoring case, separators, numbers and a heading that ends in a colon. */
 export function matchesWords(words: readonly string[], typed: string): boolean {
-  return (typed.toLowerCase().match(/[a-z]+/g) ?? []).join(' ') === words.join(' ');
+  return typedWords(typed) === words.join(' ');
 }

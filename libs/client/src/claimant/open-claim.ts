@@ -30,6 +30,7 @@ import {
 } from '../core/index.js';
 import { openForClaim } from '../core/refresh-federation.js';
 import { dropClaim } from './drop-claim.js';
+import { findAdmissionCode } from './claim/admission-code.js';
 import { saveDocuments, requireDocumentLimit, sealDocuments, type DocumentInput } from './claim/documents.js';
 import { acrossEpochs } from '../core/across-epochs.js';
 import { sendEvidence } from './send-evidence.js';
@@ -166,7 +167,7 @@ async function sendClaim(
 
 function requestOf({ claim, parcels }: BuiltClaim, { admissionCode }: OpenClaimInput) {
   const request = { claim: claim.text, parcels: [...parcels] };
-  return admissionCode === undefined ? request : { ...request, admissionCode };
+  return admissionCode === undefined ? request : { ...request, admissionCode: findAdmissionCode(admissionCode) };
 }
 
 /** Normalised in the same way as the details that are sealed to guardians. */

@@ -26,9 +26,18 @@ export function earlierFingerprints(membership: Membership): readonly EpochFinge
  * @returns null if the words belong to no config of this federation
  */
 export function findFingerprint(membership: Membership, typed: string): EpochFingerprint | null {
-  const wanted = (typed.toLowerCase().match(/[a-z]+/g) ?? []).join(' ');
+  const wanted = typedWords(typed);
   return fingerprintsOf(membership).find(({ words }) => words.join(' ') === wanted) ?? null;
 }
+
+/** The words of a fingerprint as typed or printed, with single spaces. A heading ends in a colon after a letter. */
+export const typedWords = (typed: string): string =>
+  (
+    typed
+      .toLowerCase()
+      .replace(/^[^:]*[a-z]:\s/, '')
+      .match(/[a-z]+/g) ?? []
+  ).join(' ');
 
 function fingerprintsOf({ chain }: Membership): readonly EpochFingerprint[] {
   return chain.map(({ config }) => ({ epoch: config.epoch, words: fingerprintOf(config.id) })).toReversed();

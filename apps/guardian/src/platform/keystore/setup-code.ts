@@ -25,9 +25,12 @@ export function newSetupCode(rng: Rng): string {
   return (letters.match(/.{4}/g) ?? []).join('-');
 }
 
+/** A code among the words with which a command printed it. */
+const PRINTED = /(?<![\w-])[0-9A-Z]{4}(?:-[0-9A-Z]{4}){3}(?![\w-])/;
+
 /** Hashes a setup code for storage, ignoring case, spaces and dashes. A fast hash suffices for 80 random bits. */
 export function hashSetupCode(code: string): string {
-  const plain = toAsciiDigits(code)
+  const plain = toAsciiDigits(PRINTED.exec(code)?.[0] ?? code)
     .toUpperCase()
     .replace(/[^0-9A-Z]/g, '')
     .replace(/O/g, '0')
