@@ -201,8 +201,10 @@ describe('when the device is lost', () => {
   it('creates an admission code, opens a claim with it, and records it in the audit log', async () => {
     const made = await wardkeepText(['case', 'admission-code', ...dir(1)]);
     expect(made).toMatchObject({ code: 0, stdout: expect.stringMatching(/^[\w-]{16}\nValid/) });
-    writeFileSync(file('code'), made.stdout);
     const open = ['claim', 'open', invite, ...state('friend'), '--identity-file', file('other')];
+    writeFileSync(file('code'), '\n');
+    expect((await wardkeep([...open, '--admission-code', file('code')])).json.code).toBe('FILE_INVALID');
+    writeFileSync(file('code'), made.stdout);
     expect(await wardkeep([...open, '--admission-code', file('code')])).toMatchObject({ code: 0, json: { ok: true } });
     const { entries } = await federation.at(1).get('/admin/v1/audit');
     expect(entries).toContainEqual(expect.objectContaining({ action: 'admission-code.create', who: 'console' }));

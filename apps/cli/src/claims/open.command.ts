@@ -105,6 +105,7 @@ async function open(call: OpenCall, isForHeirs: boolean, continues?: StatementId
   const { input: identity } = await readIdentity(identityFile, terminal, whose);
   const heir = await readHeir(options, isForHeirs, terminal);
   const code = codeFile === undefined ? null : await readText(codeFile, terminal, 'admission code');
+  if (code?.trim() === '') throw new CliError('FILE_INVALID', 'admission code file is empty');
   const given = heir?.otherNames ?? [];
   const otherNames = heir === null || options.exactName ? given : withOtherSpellings(identity, given, Date.now());
   const more = {
