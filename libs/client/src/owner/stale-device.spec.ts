@@ -236,6 +236,9 @@ const EXEMPT: readonly OperationName[] = [
   'canEnrolWithoutSpare',
   // Only advice, for a device that has just joined.
   'checkInvite',
+  // move.spec.ts takes these through a reshare.
+  'exportMove',
+  'importMove',
   // Has a test of its own below.
   'listUnreachableGuardians',
   'checkWebAssembly',
