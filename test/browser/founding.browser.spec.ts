@@ -99,7 +99,7 @@ describe('when five operators found a federation in their browsers', () => {
     await expect(first.getByText('Four guardians are recommended')).toBeVisible();
     await first.getByLabel('Federation name').fill('Valley mint');
     await first.getByLabel('Recovery waiting period').fill('0.25');
-    await expect(first.getByText('The owner has 6 hours to veto a claim.')).toBeVisible();
+    await expect(first.getByText('The owner has 7 days to veto a claim.')).toBeVisible();
     const borne = first.getByRole('region', { name: 'Fault tolerance' }).locator('dd:nth-of-type(1)');
     expect(await borne.allInnerTexts()).toEqual(['2 of 5', '2 of 5', '1 of 5', '0 of 5']);
     await first.getByLabel('Approvals needed for a claim').fill('4');
@@ -109,6 +109,7 @@ describe('when five operators found a federation in their browsers', () => {
     await first.getByRole('button', { name: 'Propose to all 5 guardians' }).click();
     await expect(first.getByText('Only a trial federation can wait less.')).toBeVisible();
     await first.getByLabel('Make this a trial federation').check();
+    await expect(first.getByText('The owner has 6 hours to veto a claim.')).toBeVisible();
     await first.getByRole('button', { name: 'Propose to all 5 guardians' }).click();
     await all((tab) => expect(tab.getByRole('heading', { name: 'Proposal: Valley mint' })).toBeVisible());
     await all((tab) => expect(tab.getByText('6 hours')).toBeVisible());

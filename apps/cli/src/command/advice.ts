@@ -55,7 +55,8 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   KEY_FILE_TAKEN: 'Nothing was changed.',
   KEY_FILE_UNUSABLE: 'Nothing was changed. Fix the problem and try again.',
   NOT_SEALED: 'The federation is not sealed yet. Every guardian must run: wardkeep federation sign --dir DIR',
-  TERMS_DELAY_TOO_SHORT: 'Propose a change with a longer wait: wardkeep federation change --delay 604800',
+  TERMS_DELAY_TOO_SHORT:
+    'Propose a change with longer waits: wardkeep federation change --delay 604800 --inheritance-waiting 2592000',
   TERMS_OUTDATED:
     'Another change has taken effect: see wardkeep federation terms. To propose this one again: wardkeep federation change',
   TERMS_RIVAL_SIGNED:

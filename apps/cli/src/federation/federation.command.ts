@@ -17,7 +17,8 @@ const PROPOSE_OPTIONS = {
   '--approval-threshold <q>': 'number of approvals that a claim needs (default: the recovery threshold)',
   '--delay <seconds>':
     'waiting time after a recovery claim is approved (default, and the least outside a trial: 7 days)',
-  '--inheritance-waiting <seconds>': 'waiting time for inheritance claims (default: 30 days)',
+  '--inheritance-waiting <seconds>':
+    'waiting time for inheritance claims (default: 30 days; at least 7 outside a trial)',
   '--payload-bytes <bytes>': 'maximum size of one backup (default: 16 MiB)',
   '--open-enrolment': 'allow enrolment without an invite',
   '--trial': 'create a trial federation, whose waiting times may be minutes; cannot be changed later',

@@ -27,7 +27,7 @@ export function addTermsCommands(group: Command, session: Session): void {
       ...DIR_OPTION,
       '--name <name>': 'name of the federation',
       '--delay <seconds>': 'waiting time after a recovery claim is approved (at least 7 days outside a trial)',
-      '--inheritance-waiting <seconds>': 'waiting time for inheritance claims',
+      '--inheritance-waiting <seconds>': 'waiting time for inheritance claims (at least 7 days outside a trial)',
       '--payload-bytes <bytes>': 'maximum size of one backup',
       '--enrolment <who>': 'who can enrol: open (anyone) or invite',
     },

@@ -29,4 +29,11 @@ describe('when a federation is a trial', () => {
     expect(linesOf({ trial: true })).toContain('TRIAL: waiting times may be only minutes');
     expect(linesOf({})).not.toContain('TRIAL');
   });
+
+  it('names the longer wait of heirs without a phrase only where it applies', () => {
+    const week = { inheritanceWaitingSeconds: 7 * 86_400 };
+    expect(linesOf(week)).toContain('inheritance: 7 days (30 days for heirs who need no phrase).');
+    expect(linesOf({ ...week, trial: true })).toContain('inheritance: 7 days.');
+    expect(linesOf({ inheritanceWaitingSeconds: 30 * 86_400 })).toContain('inheritance: 30 days.');
+  });
 });

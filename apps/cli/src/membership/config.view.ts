@@ -1,6 +1,11 @@
 import type { EpochFingerprint } from '@wardkeep/client/internal';
 import type { ConfigView, TermsProposalView, WindingDownView } from '@wardkeep/operator';
-import { type FederationPolicies, FederationSize } from '@wardkeep/protocol/internal';
+import {
+  enforcedPolicies,
+  type FederationPolicies,
+  FederationSize,
+  findWaitWithoutPhrase,
+} from '@wardkeep/protocol/internal';
 import { formatDuration, formatTime } from '../terminal/time.js';
 import { table } from '../terminal/table.js';
 import { suiteLines } from './suite.view.js';
@@ -49,8 +54,10 @@ export const TRIAL = 'TRIAL: waiting times may be only minutes. Do not store rea
 
 function policyLines(policies: FederationPolicies): string[] {
   const { recoveryDelaySeconds, inheritanceWaitingSeconds, openEnrolment, payloadBytes, trial } = policies;
+  const longer = findWaitWithoutPhrase(policies);
+  const exception = longer === null ? '' : ` (${formatDuration(longer)} for heirs who need no phrase)`;
   return [
-    `  Waiting time after approval: ${formatDuration(recoveryDelaySeconds)}; inheritance: ${formatDuration(inheritanceWaitingSeconds)}.`,
+    `  Waiting time after approval: ${formatDuration(recoveryDelaySeconds)}; inheritance: ${formatDuration(inheritanceWaitingSeconds)}${exception}.`,
     `  Enrolment: ${openEnrolment ? 'open to anyone' : 'with an invite'}; at most ${String(payloadBytes)} bytes per backup.`,
     ...(trial === true ? [`  ${TRIAL}`] : []),
   ];
@@ -65,7 +72,7 @@ export function termsLines(config: ConfigView, proposals: readonly TermsProposal
     ...proposals.flatMap(({ number, name, policies, signedBy, isPossible }) => [
       '',
       `Proposal ${String(number)}, signed by guardian ${signedBy.join(', ')}; ${needed} are needed: ${name}`,
-      ...policyLines(policies),
+      ...policyLines(enforcedPolicies({ ...config.policies, ...policies })),
       ...(isPossible ? [] : ['  Too many guardians have signed another proposal with this number: propose it again.']),
     ]),
   ];

@@ -8,9 +8,9 @@ import {
   indexField,
   LIMITS,
   lineField,
+  listShortWaits,
   manifest,
   type ReadonlyView,
-  shortestRecoveryDelay,
   statementIdField,
   termsPolicies,
   timestampField,
@@ -53,9 +53,9 @@ const proposalPolicies = z
     payloadBytes: federationPolicies.shape.payloadBytes.default(LIMITS.payloadBytes),
     trial: federationPolicies.shape.trial,
   })
-  .refine((policies) => policies.recoveryDelaySeconds >= shortestRecoveryDelay(policies), {
-    path: ['recoveryDelaySeconds'],
-    error: DELAY_TOO_SHORT,
+  .superRefine((policies, context) => {
+    for (const wait of listShortWaits(policies))
+      context.addIssue({ code: 'custom', path: [wait], message: DELAY_TOO_SHORT });
   });
 
 /** POST /admin/v1/federation/propose */

@@ -76,8 +76,16 @@ describe.each(EPOCHS)('when terms are proposed in epoch $epoch', ({ config, memb
     expect(rival).toMatchObject({ code: 'TERMS_RIVAL_SIGNED' });
   });
 
-  it('gives TERMS_DELAY_TOO_SHORT for a recovery of less than seven days, except in a trial', () => {
-    const hasty = { ...harbour, policies: { ...policies, recoveryDelaySeconds: 7 * 86_400 - 1 } };
+  const WAITS = ['recoveryDelaySeconds', 'inheritanceWaitingSeconds'] as const;
+
+  it.each(WAITS)('enforces seven days if the stored %s is less, except in a trial', (wait) => {
+    const enforced = (more: object) =>
+      foundedFederation(3, { policies: { ...policies, [wait]: 43, ...more } }).membership.policies[wait];
+    expect([enforced({}), enforced({ trial: true })]).toEqual([7 * 86_400, 43]);
+  });
+
+  it.each(WAITS)('gives TERMS_DELAY_TOO_SHORT if %s is less than seven days, except in a trial', (wait) => {
+    const hasty = { ...harbour, policies: { ...policies, [wait]: 7 * 86_400 - 1 } };
     expect(termsDecision(hasty, [], membership)).toMatchObject({ code: 'TERMS_DELAY_TOO_SHORT' });
     const trial = foundedFederation(3, { policies: { ...policies, trial: true } });
     expect(termsDecision(hasty, [], trial.membership)).toMatchObject({ allowed: true });

@@ -5,7 +5,7 @@ import { parseGuardianIndex, type GuardianIndex } from './federation-size.js';
 import { verifyGuardianStatement, type ExpectedSigner, type GuardianStatement } from './guardian-statement.js';
 import type { Membership } from './membership.js';
 import type { Terms } from './verified-facts.js';
-import { shortestRecoveryDelay, type FederationPolicies } from '../statements/membership.js';
+import { listShortWaits, type FederationPolicies } from '../statements/membership.js';
 import { ALLOWED, rejection, type Verdict } from '../verdict.js';
 
 /** One guardian's verified vote for terms. */
@@ -113,13 +113,13 @@ export function nextTermsNumber(votes: readonly TermsVote[], membership: Members
   return number;
 }
 
-export const DELAY_TOO_SHORT = `outside a trial, a recovery must wait at least seven days (${LIMITS.recoveryDelaySeconds} seconds)`;
+export const DELAY_TOO_SHORT = `outside a trial, a recovery or an inheritance must wait at least seven days (${LIMITS.recoveryDelaySeconds} seconds)`;
 
 type TermsRejectionCode = 'TERMS_OUTDATED' | 'TERMS_RIVAL_SIGNED' | 'TERMS_DELAY_TOO_SHORT';
 
 /**
  * Decides whether a guardian may sign terms. It must not sign two under one number (equivocation), nor any that are
- * outdated, nor a delay that would not be enforced.
+ * outdated, nor a wait that would not be enforced.
  *
  * @param own - this guardian's earlier votes
  * @returns if allowed, `isSigned` says whether it has already signed exactly these terms
@@ -133,7 +133,7 @@ export function termsDecision(
   if (number <= inForce) {
     return rejection('TERMS_OUTDATED', `terms must be numbered above ${inForce}, got ${number}`);
   }
-  if (policies.recoveryDelaySeconds < shortestRecoveryDelay(membership.policies))
+  if (listShortWaits({ ...membership.policies, ...policies }).length > 0)
     return rejection('TERMS_DELAY_TOO_SHORT', DELAY_TOO_SHORT);
   const contentOf = (terms: TermsContent): string => canonicalize([terms.name, terms.policies]);
   const content = contentOf({ name, policies });

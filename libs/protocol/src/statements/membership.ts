@@ -73,15 +73,29 @@ export type FederationPolicies = z.infer<typeof federationPolicies>;
  */
 export const termsPolicies = federationPolicies.omit({ trial: true });
 
-/** The shortest default delay of a recovery that a federation can set, in seconds. An owner can choose less (promise 2). */
-export const shortestRecoveryDelay = ({ trial }: Pick<FederationPolicies, 'trial'>): number =>
-  trial === true ? 0 : LIMITS.recoveryDelaySeconds;
+/** The shortest default waits outside a trial, in seconds. An owner can choose a shorter recovery (promise 2). */
+const SHORTEST_WAITS = {
+  recoveryDelaySeconds: LIMITS.recoveryDelaySeconds,
+  inheritanceWaitingSeconds: LIMITS.shortestWaitingSeconds,
+} as const;
 
-/** Signed policies as guardians enforce them. Stored configs and terms may have a delay that is too short. */
+/** The default waits that would not apply as written, because they are too short. */
+export const listShortWaits = (policies: FederationPolicies): (keyof typeof SHORTEST_WAITS)[] =>
+  (['recoveryDelaySeconds', 'inheritanceWaitingSeconds'] as const).filter(
+    (wait) => policies.trial !== true && policies[wait] < SHORTEST_WAITS[wait],
+  );
+
+/** Signed policies as guardians enforce them. Stored configs and terms may have a wait that is too short. */
 export const enforcedPolicies = (signed: FederationPolicies): FederationPolicies => ({
   ...signed,
-  recoveryDelaySeconds: Math.max(signed.recoveryDelaySeconds, shortestRecoveryDelay(signed)),
+  ...Object.fromEntries(listShortWaits(signed).map((wait) => [wait, SHORTEST_WAITS[wait]])),
 });
+
+/** The wait of heirs who need no phrase, in seconds; null unless it is longer than the default wait. */
+export const findWaitWithoutPhrase = ({ trial, inheritanceWaitingSeconds }: FederationPolicies): number | null =>
+  trial !== true && inheritanceWaitingSeconds < LIMITS.shortestQuorumWaitingSeconds
+    ? LIMITS.shortestQuorumWaitingSeconds
+    : null;
 
 /**
  * The guardians, thresholds and policies of one epoch. Signed by all of its guardians and by at least q of the previous

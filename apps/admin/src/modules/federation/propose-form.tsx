@@ -52,7 +52,7 @@ export function ProposeForm(props: { readonly cards: readonly string[] }): React
   return (
     <form onSubmit={form.onSubmit((draft) => propose.mutate({ body: requestOf(draft) }))}>
       <Stack>
-        <TermsFields form={form}>
+        <TermsFields form={form} isTrial={form.values.isTrial}>
           <ThresholdFields
             guardians={guardians}
             thresholds={thresholds}

@@ -1,9 +1,9 @@
 import { Checkbox, SimpleGrid, TextInput } from '@mantine/core';
 import type { TermsContent } from '@wardkeep/protocol/internal';
-import { useFormat } from '@wardkeep/ui';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { NumberField } from '../../shell/number-field.js';
+import { useWaits } from './terms-facts.js';
 
 const DAY = 86_400;
 const MIB = 1024 * 1024;
@@ -47,18 +47,15 @@ interface Props {
     readonly values: TermsDraft;
     readonly getInputProps: (field: keyof TermsDraft, options?: { readonly type: 'checkbox' }) => object;
   };
+  readonly isTrial: boolean;
   /** Fields shown between the name and the policies. */
   readonly children?: ReactNode;
 }
 
-export function TermsFields({ form, children }: Props): React.JSX.Element {
+export function TermsFields({ form, isTrial, children }: Props): React.JSX.Element {
   const { t } = useTranslation();
-  const format = useFormat();
   // Spells out the typed durations, so that a fraction such as 0.01 days is not misread.
-  const spans = {
-    recoveryTime: format.duration(Number(form.values.recoveryDays) * DAY * 1000),
-    inheritanceTime: format.duration(Number(form.values.inheritanceDays) * DAY * 1000),
-  };
+  const spans = useWaits()({ ...termsOf(form.values).policies, ...(isTrial && { trial: true }) });
   const numbers = [
     ['recoveryDays', ` ${t('propose.days')}`],
     ['inheritanceDays', ` ${t('propose.days')}`],

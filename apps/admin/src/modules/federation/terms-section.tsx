@@ -27,7 +27,7 @@ function TermsProposal({ proposal, config, hasRival, isAdmin }: TermsProposalPro
   const sign = useAction('signTerms', { refetch: ['terms', 'federation'], done: t('terms.signed') });
   const { number, name, policies, signedBy, isPossible } = proposal;
   const now = factsOf(config);
-  const changes = factsOf(proposal).flatMap(([label, value], at) => {
+  const changes = factsOf({ name, policies: { ...config.policies, ...policies } }).flatMap(([label, value], at) => {
     const old = now[at]?.[1];
     return old === value ? [] : [{ label, value, old }];
   });
@@ -103,7 +103,7 @@ function ProposeTerms(props: { readonly config: ConfigView; readonly onClose: ()
   return (
     <form onSubmit={form.onSubmit((draft) => propose.mutate({ body: termsOf(draft) }))}>
       <Stack>
-        <TermsFields form={form} />
+        <TermsFields form={form} isTrial={props.config.policies.trial === true} />
         <ErrorNotice error={propose.error} />
         <Group>
           <Button type="submit" disabled={!form.isDirty()} loading={propose.isPending}>

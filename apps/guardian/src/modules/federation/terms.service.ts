@@ -18,7 +18,7 @@ import { StatementService } from '../statements/statement.service.js';
 import { StatementRepository } from '../statements/statement.repository.js';
 
 const reject = defineProblems({
-  /** Outside a trial, the terms give a recovery a default delay of less than seven days. */
+  /** Outside a trial, the terms give a recovery or an inheritance a default wait of less than seven days. */
   TERMS_DELAY_TOO_SHORT: 422,
   /** The proposal's number is not above that of the terms in force. */
   TERMS_OUTDATED: 409,
