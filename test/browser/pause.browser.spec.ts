@@ -88,6 +88,7 @@ it('pauses on a tap in an empty browser, and ends once two guardians reject', as
   await expectText(operator, 'Objection dismissed');
   await reject(federation, 3, claimId);
   await expectText(operator, 'Rejections: 1 of the 2');
+  await expectText(operator, 'Another guardian rejected this claim');
   await reject(federation, 1, claimId);
   await waitFor('the end', async () => (await caseOn(federation, 1, claimId)).status === 'rejected');
   await page.reload();

@@ -42,6 +42,7 @@ export * from './cases/key-facts.js';
 export * from './cases/key-questions.js';
 export * from './cases/named-heirs.js';
 export * from './cases/naming.js';
+export { taskKindOf } from './cases/objections.js';
 export * from './cases/override-date.js';
 export * from './cases/override-tasks.js';
 export * from './cases/release-date.js';

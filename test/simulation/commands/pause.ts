@@ -28,16 +28,21 @@ function findWarning(life: Life, claim: RealClaim, guardian: Guardian) {
   );
 }
 
-/** After an objection, every other guardian who has not rejected the claim is asked to look into it. */
-export async function checkObjectionTask(life: Life, claim: RealClaim, objector: Guardian): Promise<void> {
+/** After a pause or a rejection, every other guardian who has not rejected the claim is asked to look into it. */
+export async function checkObjectionTask(
+  life: Life,
+  claim: RealClaim,
+  objector: Guardian,
+  task: 'objection' | 'rejection',
+): Promise<void> {
   life.noteClosedClaims();
   if (claim.mayBeClosed || claim.vetoes.length + claim.releases.length > 0) return;
   for (const guardian of informedGuardians(life, claim)) {
     if (guardian === objector || hasSigned(claim.rejections, guardian)) continue;
     const { cases }: CasesResponse = await guardian.operate('GET', '/cases?status=todo&limit=100');
     const tasks = cases.find(({ claimId }) => claimId === claim.claimId)?.progress?.tasks ?? [];
-    if (!tasks.some(({ kind }) => kind === 'objection'))
-      life.fail('tasks', `the inbox of ${guardian.name} does not show the objection to ${claim.name}`);
+    if (!tasks.some(({ kind }) => kind === task))
+      life.fail('tasks', `the inbox of ${guardian.name} does not show the ${task} of ${claim.name}`);
   }
 }
 
@@ -61,7 +66,7 @@ export const pause = command({
     claim.pauses.push(paused);
     await life.settle();
     await audit(life);
-    await checkObjectionTask(life, claim, guardian);
+    await checkObjectionTask(life, claim, guardian, 'objection');
   },
 });
 

@@ -22,7 +22,7 @@ function rejection(name: string, hasApproved: boolean) {
       if (rejected !== null) claim.rejections.push(rejected);
       await life.settle();
       await checkReleases(life, claim);
-      if (rejected !== null) await checkObjectionTask(life, claim, guardian);
+      if (rejected !== null) await checkObjectionTask(life, claim, guardian, 'rejection');
     },
   });
 }

@@ -27,6 +27,7 @@ const STAGES: Readonly<Partial<Record<CaseStage, string>>> = {
 
 const TASKS: Readonly<Record<ReturnType<typeof topicNameOf>, string>> = {
   objection: 'URGENT: verify who objects to this claim, then decide',
+  rejection: 'ask the guardian who rejected this claim why, then decide',
   admit: 'admit the claim, if the claimant contacts you',
   vote: 'vote',
   'check-death': 'verify the death from more than a copy',
@@ -108,7 +109,8 @@ function stepsOf(task: TaskView, view: CaseView): string[][] {
         ];
   switch (task.kind) {
     case 'objection':
-      return objectionSteps(view, named);
+    case 'rejection':
+      return objectionSteps(task.kind, view, named);
     case 'admit':
       return [
         [

@@ -54,6 +54,14 @@ describe('when a case is printed', () => {
     expect(empty(changes)).not.toMatch(/no backup/i);
   });
 
+  it("does not present a colleague's rejection as somebody's objection", () => {
+    const objections = [{ id: 'r1', kind: 'rejection', name: 'Ben', knownAt: 0, isDismissed: false }];
+    const text = shown(caseOf({ tasks: [{ kind: 'rejection', backupIds: [] }] }, { objections }));
+    expect(text).toContain("a guardian's own vote, not the owner's veto");
+    expect(text).toContain('--objection=r1');
+    expect(text).not.toMatch(/who objects|URGENT/);
+  });
+
   it('tells an approver who saw a copy to confirm the death, not to vote again', () => {
     const text = shown(caseOf({ stage: 'matching', tasks: [{ kind: 'check-death', backupIds: [] }] }));
     expect(text).toContain('wardkeep case confirm-death');

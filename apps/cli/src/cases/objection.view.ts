@@ -1,4 +1,4 @@
-import type { CaseView } from '@wardkeep/operator';
+import { type CaseView, taskKindOf } from '@wardkeep/operator';
 import { formatTime } from '../terminal/time.js';
 
 /** Rejections are listed with the votes. */
@@ -11,14 +11,26 @@ export function pauseLines({ objections }: CaseView): string[] {
     });
 }
 
+const ADVICE = {
+  objection: ['Find out who objects, and check their documents.', 'If the objection is unfounded:'],
+  rejection: [
+    "A rejection is a guardian's own vote, not the owner's veto. Ask that guardian why.",
+    'If you disagree with the rejection:',
+  ],
+} as const;
+
 /** @param named - The case, as an argument of a command. */
-export function objectionSteps({ objections, rejectionsToClose }: CaseView, named: string): string[][] {
-  const open = objections.filter(({ isDismissed }) => !isDismissed).map(({ id }) => `--objection=${id}`);
+export function objectionSteps(task: keyof typeof ADVICE, view: CaseView, named: string): string[][] {
+  const open = view.objections.filter((each) => !each.isDismissed && taskKindOf(each) === task);
+  // Both tasks end in the same command to reject, which is printed once, with the advice for a pause.
+  const isPaused = view.progress.tasks.some(({ kind }) => kind === 'objection');
+  const [check] = ADVICE[isPaused ? 'objection' : task];
+  const [, otherwise] = ADVICE[task];
   return [
     [
-      `Find out who objects, and check their documents. If the claim is false, reject it; ${String(rejectionsToClose)} rejections end it:`,
+      `${check} If the claim is false, reject it; ${String(view.rejectionsToClose)} rejections end it:`,
       `wardkeep case reject ${named}`,
     ],
-    ['If the objection is unfounded:', `wardkeep case dismiss ${named} ${open.join(' ')}`],
+    [otherwise, `wardkeep case dismiss ${named} ${open.map(({ id }) => `--objection=${id}`).join(' ')}`],
   ];
 }

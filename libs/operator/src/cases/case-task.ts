@@ -3,6 +3,7 @@
 /** In the order in which to do them. docs/operations/cases.md says when each one arises. */
 export const CASE_TASKS = [
   'objection',
+  'rejection',
   'admit',
   'vote',
   'check-death',

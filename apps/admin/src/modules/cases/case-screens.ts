@@ -58,7 +58,7 @@ function approverFlows(caseView: CaseView, self: number | null): CaseScreen[] {
 
 /** A claim that has opened everything can still take it over, so objections outlast the other flows. */
 function objectionFlows(caseView: CaseView, now: number): CaseScreen[] {
-  const isAsked = caseView.progress.tasks.some(({ kind }) => kind === 'objection');
+  const isAsked = caseView.progress.tasks.some(({ kind }) => kind === 'objection' || kind === 'rejection');
   const isLive = isUnderWay(caseView, now);
   return [
     ...when(isAsked, 'objection'),
@@ -111,6 +111,7 @@ function flowsOfTask(caseView: CaseView, task: TaskView): CaseScreen[] {
   const { kind, backupIds } = task;
   // Only approvers confirm a death or override, so the others vote first.
   if (kind === 'check-death') return ['vote', 'confirm-death'];
+  if (kind === 'rejection') return ['objection'];
   if (kind === 'rematch' || kind === 'documents') return ['match'];
   if (kind === 'match-will') return backupIds.map((id) => `will-match.${id}` as const);
   const keys = (caseView.overriddenKeys ?? []).filter(({ tasks }) => tasks.includes(kind));

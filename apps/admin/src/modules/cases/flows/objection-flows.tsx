@@ -27,11 +27,12 @@ export function PauseFlow({ caseView }: Props): React.JSX.Element {
   return <Steps caseView={caseView} steps={[{ title: t('objection.pause'), content }]} />;
 }
 
-/** Shows who has objected, and leads to a rejection or a dismissal. */
+/** Shows who has paused or rejected the claim, and leads to a rejection or a dismissal. */
 export function ObjectionFlow({ caseView }: Props): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
-  const signing = useSigning('dismissObjections', caseView, t('objection.dismissed'));
+  const isPause = caseView.progress.tasks.some(({ kind }) => kind === 'objection');
+  const signing = useSigning('dismissObjections', caseView, t(isPause ? 'objection.dismissed' : 'rejection.dismissed'));
   const open = caseView.objections.filter(({ isDismissed }) => !isDismissed);
   const { stage } = caseView.progress;
   const waitEndsAt = knownWaitEnd(caseView);
@@ -51,8 +52,12 @@ export function ObjectionFlow({ caseView }: Props): React.JSX.Element {
       </Text>
       <ScreenLink to="reject" label={t(caseView.ownDecision === null ? 'vote.reject' : 'vote.takeBack')} />
       {isPausedAlready(caseView) ? null : <ScreenLink to="pause" label={t('objection.pause')} />}
-      <Signature signing={signing} label={t('objection.dismiss')} body={{ ids: open.map(({ id }) => id) }} />
+      <Signature
+        signing={signing}
+        label={t(isPause ? 'objection.dismiss' : 'rejection.dismiss')}
+        body={{ ids: open.map(({ id }) => id) }}
+      />
     </>
   );
-  return <Steps caseView={caseView} steps={[{ title: t('objection.title'), content }]} />;
+  return <Steps caseView={caseView} steps={[{ title: t(isPause ? 'objection.title' : 'rejection.title'), content }]} />;
 }

@@ -38,8 +38,8 @@ describeOnBothEngines('pausing a claim', (databases) => {
   const tap = async (recipient?: string) => node.get(OwnerPauseService).pause(tokenOf(recipient));
   const pauseAsOperator = () => codeOf(() => node.get(ObjectionsController).pause(claimId, OPERATOR));
   const signed = () => node.count('statements', "type = 'pause'");
-  const task = async () =>
-    (await node.get(CaseTasksService).listWaiting()).find(({ kind }) => kind === 'objection')?.key;
+  const task = async (wanted = 'objection') =>
+    (await node.get(CaseTasksService).listWaiting()).find(({ kind }) => kind === wanted)?.key;
   const objections = async () => (await node.cases.get(claimId)).objections!.map(({ id }) => id);
   const dismiss = (ids: string[]) => node.get(DismissalService).dismiss(claimId, ids, [], OPERATOR);
   const query = () =>
@@ -134,12 +134,12 @@ describeOnBothEngines('pausing a claim', (databases) => {
 
   it('raises a task for a rejection of an admitted claim, until this guardian rejects too', async () => {
     await node.voteAs(2, claimId, 'reject');
-    expect(await task()).toBeUndefined();
+    expect(await task('rejection')).toBeUndefined();
     await node.voteAs(3, claimId);
-    expect(await task()).toBeDefined();
+    expect([await task('rejection'), await task('objection')]).toEqual([expect.any(String), undefined]);
     expect((await show()).page.guardians.filter((line) => line.includes('has rejected'))).toHaveLength(1);
     await node.voteAs(OWN_INDEX, claimId, 'reject');
-    expect(await task()).toBeUndefined();
+    expect(await task('rejection')).toBeUndefined();
   });
 
   it('takes an approval as the answer to earlier rejections, but not to a pause', async () => {

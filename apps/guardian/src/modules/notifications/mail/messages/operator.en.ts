@@ -44,6 +44,10 @@ export const operatorEn = {
     text: 'It needs an admin of this node. The page says what to do.',
   },
   objection: { subject: 'Urgent: someone objects to a claim', text: 'Verify who objects to a claim, then decide' },
+  rejection: {
+    subject: 'Another guardian has rejected a claim',
+    text: 'Ask a guardian why they rejected a claim, then decide',
+  },
   admit: { subject: 'A new inheritance claim needs admission', text: 'Admit an inheritance claim' },
   vote: { subject: 'A case needs your vote', text: 'Vote on a claim' },
   'check-death': { subject: 'A death needs verifying', text: 'Verify a death from more than a copy' },

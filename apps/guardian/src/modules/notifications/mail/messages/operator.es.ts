@@ -47,6 +47,10 @@ export const operatorEs: OperatorMessages = {
     subject: 'Urgente: alguien se opone a una solicitud',
     text: 'Verificar quién se opone a una solicitud y decidir',
   },
+  rejection: {
+    subject: 'Otro guardián ha rechazado una solicitud',
+    text: 'Preguntar a un guardián por qué rechazó una solicitud y decidir',
+  },
   admit: { subject: 'Una nueva solicitud de herencia espera su admisión', text: 'Admitir una solicitud de herencia' },
   vote: { subject: 'Un caso necesita su voto', text: 'Votar una solicitud' },
   'check-death': {
