@@ -9,6 +9,7 @@ const CLAIM_STEPS_DONE: Readonly<Record<CaseStage, StepsDone>> = {
   approved: 1,
   matching: 1,
   waiting: 2,
+  blocked: 3,
   locked: 3,
   ready: 3,
   released: 4,

@@ -35,6 +35,7 @@ export * from './api/seal.js';
 export * from './api/share-files.js';
 export * from './api/survival.js';
 export * from './api/webhook.js';
+export * from './cases/backup-status.js';
 export * from './cases/case-facts.js';
 export * from './cases/case-progress.js';
 export * from './cases/case-task.js';

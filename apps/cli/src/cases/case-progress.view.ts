@@ -21,6 +21,7 @@ const STAGES: Readonly<Partial<Record<CaseStage, string>>> = {
   voting: 'More approvals are needed',
   approved: 'This node has no backup that it could release',
   matching: "The owner's conditions are not met yet; no waiting period is running",
+  blocked: 'The waiting period is over, but this node cannot release anything now; other guardians may be able to',
   locked: 'The waiting period is over, but no guess is left',
   ready: 'The waiting period is over, and the claimant can collect',
 };
@@ -79,6 +80,7 @@ export function stageLines(summary: CaseSummary): string[] {
     ...(waitEndsAt === null ? [] : [`The waiting period ends ${formatTime(waitEndsAt)}`]),
     ...(summary.awaitedGuardians === undefined ? [] : [awaitedLine(summary.awaitedGuardians)]),
     ...(hasVeto && stage !== 'vetoed' ? [partly] : []),
+    ...(hasVeto || summary.vetoedAt === undefined ? [] : [`VETOED with an owner key ${formatTime(summary.vetoedAt)}`]),
     ...tasks.map((task) => `TO DO: ${TASKS[topicNameOf(task)]}`),
   ].map((line) => `  ${line}`);
 }

@@ -62,6 +62,21 @@ describe('when a case is printed', () => {
     expect(text).not.toMatch(/who objects|URGENT/);
   });
 
+  it('shows the veto of a claim that has ended, and offers no override', () => {
+    const backups = [{ ...BACKUP, status: 'vetoed', isVetoed: true }];
+    const view = caseOf({ stage: 'withdrawn' }, { status: 'withdrawn', vetoedAt: OWNERS, backups });
+    for (const lines of [caseLines(view), caseListLines([view])])
+      expect(lines).toContain(`  VETOED with an owner key ${formatTime(OWNERS)}`);
+    expect(shown(view)).not.toContain('case override');
+  });
+
+  it('says why this node would not release a backup whose wait is over', () => {
+    const backups = [{ ...BACKUP, status: 'blocked', refusal: 'NOT_ACTING' }];
+    const text = shown(caseOf({ stage: 'blocked' }, { backups }));
+    expect(text).toContain('blocked, because this node is still catching up');
+    expect(text).not.toMatch(/releasable|can collect/);
+  });
+
   it('tells an approver who saw a copy to confirm the death, not to vote again', () => {
     const text = shown(caseOf({ stage: 'matching', tasks: [{ kind: 'check-death', backupIds: [] }] }));
     expect(text).toContain('wardkeep case confirm-death');

@@ -5,6 +5,7 @@ import { describeReason } from '../claims/claim.view.js';
 import { executorsOf } from '../inheritance/case-people.js';
 import { heirsBackupLines, heirsCaseLines, contradictionLines } from '../inheritance/case.view.js';
 import { formatTime } from '../terminal/time.js';
+import { blockedText } from './blocked.view.js';
 import { nextStepLines, noBackupText, stageLines, statusOf } from './case-progress.view.js';
 import { contestedLines } from './contested.view.js';
 import { enrolmentLines } from './enrolment.view.js';
@@ -135,14 +136,20 @@ function backupLines(backup: CaseBackup, isOver: boolean, isDateUnknown: boolean
   const isGuessed = guesses.limit <= LIMITS.guessLimitMaximum;
   const left = isGuessed ? `, ${String(guesses.left)} of ${String(guesses.limit)} guesses left` : '';
   const until = status === 'waiting' && backup.heirs === null ? waitOf(backup, isDateUnknown) : '';
-  const state = isDisputed ? 'disputed' : status + until;
+  const state =
+    isDisputed && status !== 'released'
+      ? 'disputed'
+      : status === 'blocked'
+        ? blockedText(backup.refusal)
+        : status + until;
   const lines = [`${which}: ${isOver ? 'not released' : state}${left}`, ...historyLines(backup)];
   if (contact !== null)
     lines.push(
       `    owner's contact: ${contact}; a confirmation proves nothing, but a denial is a reason to investigate`,
     );
-  if (isVetoed && !isDisputed)
-    lines.push('    vetoed by the owner key; meet the claimant again before you run: wardkeep case override');
+  const advice =
+    isOver || status === 'released' ? '' : '; meet the claimant again before you run: wardkeep case override';
+  if (isVetoed && !isDisputed) lines.push(`    vetoed by the owner key${advice}`);
   if (!isOver) lines.push(...overriddenLines(backup).map((line) => `    ${line}`));
   return lines;
 }

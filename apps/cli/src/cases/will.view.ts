@@ -1,5 +1,6 @@
 import type { CaseWill } from '@wardkeep/operator';
 import { formatTime } from '../terminal/time.js';
+import { blockedText } from './blocked.view.js';
 import { enrolmentLines } from './enrolment.view.js';
 import { overriddenLines } from './override.view.js';
 
@@ -40,8 +41,9 @@ export function willLines(will: CaseWill, isDateUnknown: boolean): string[] {
     ...overriddenLines(will),
     will.mayMatch && status === 'needs-meeting' && 'meet the claimant again before you run: wardkeep case match-will',
   ];
+  const state = will.refusal === undefined ? STATUSES[status] : blockedText(will.refusal);
   return [
-    `  Will ${backupId}: ${will.isDisputed === true ? 'disputed' : STATUSES[status]}${until}`,
+    `  Will ${backupId}: ${will.isDisputed === true ? 'disputed' : state}${until}`,
     ...details.filter((line) => line !== false).map((line) => `    ${line}`),
   ];
 }

@@ -66,7 +66,8 @@ export function heirsBackupLines(
   const twice = isDoubled ? ', twice as long as usual' : '';
   const isStopped = missing === 'CLAIM_VETOED' || missing === 'CLAIM_EXPIRED';
   const progress = [
-    missing === null ? 'ready for release to the heirs' : `missing: ${describeMissing(missing)}`,
+    ...(status === 'releasable' ? ['ready for release to the heirs'] : []),
+    ...(missing === null ? [] : [`missing: ${describeMissing(missing)}`]),
     ...(waitsUntil === null || missing === null || isStopped || isDateUnknown
       ? []
       : [`waits until ${formatTime(waitsUntil)}${twice}`]),

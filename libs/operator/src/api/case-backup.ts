@@ -1,6 +1,7 @@
 /** Admin API schema for one backup in a case. */
 import * as z from 'zod';
 import { DOUBLING_REASONS, pathField, type ReadonlyView, timestampField } from '@wardkeep/protocol/internal';
+import { CASE_BACKUP_STATUSES } from '../cases/backup-status.js';
 import { idText } from './id-text.js';
 import { identityView } from './case-names.js';
 
@@ -28,7 +29,10 @@ export const caseBackup = z.object({
   held: z.boolean(),
   /** Whether a newer version has replaced it. It gets no tickets or releases unless an override restores it. */
   isSuperseded: z.boolean(),
-  status: z.string(),
+  /** `releasable`: this node would release it now. `blocked`: its conditions are met, but this node cannot release. */
+  status: z.enum(CASE_BACKUP_STATUSES),
+  /** The error code with which this node would refuse it now; null if it would release it. */
+  refusal: z.string().nullable(),
   approvalsNeeded: z.int(),
   /** End of this node's own wait. */
   releasableAt: timestampField.nullable(),
@@ -36,6 +40,7 @@ export const caseBackup = z.object({
   waitRestartedAt: timestampField.optional(),
   /** When enough guardians' waits have ended for the claimant to collect it. Absent without a wait. */
   collectableAt: timestampField.optional(),
+  /** Whether a veto holds, also if it came after the release. */
   isVetoed: z.boolean(),
   /** Set with `isVetoed` if only acts that may not be the owner's stop it. */
   isDisputed: z.boolean().optional(),

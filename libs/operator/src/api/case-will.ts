@@ -21,6 +21,8 @@ export const caseWill = z.object({
   status: z.enum(WILL_STATUSES),
   /** Set with the status `vetoed` if only acts that may not be the owner's stop it. */
   isDisputed: z.boolean().optional(),
+  /** Set with the status `ready` if this node cannot accept the take-over now: the error code that it would give. */
+  refusal: z.string().optional(),
   enrolledAt: timestampField,
   /** Earlier than `enrolledAt` if it was first enrolled under another name. */
   firstEnrolledAt: timestampField,

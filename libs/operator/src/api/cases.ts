@@ -82,6 +82,10 @@ const caseSummary = z.object({
   needsVote: z.boolean(),
   /** Whether it is an inheritance claim that cannot be decided until a guardian talks to the heirs and admits it. */
   isUnadmitted: z.boolean(),
+  /** Present once the claim can open nothing more. A released claim keeps its status. */
+  hasEnded: z.boolean().optional(),
+  /** When an owner key last vetoed. Present while a veto holds, and for good if the claim ended without a release. */
+  vetoedAt: timestampField.optional(),
   /** Present if too few guardians have reported the end of their wait to confirm the date and stage in `progress`. */
   isDateEstimated: z.boolean().optional(),
   /** Present if `needed` of these guardians must restart all waits before a date is known. Show it instead of any release date. */

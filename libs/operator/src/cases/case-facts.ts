@@ -16,6 +16,8 @@ import type { CaseTask, ObjectionKind } from './case-task.js';
 export interface CaseBackupFacts {
   readonly backupId: string;
   readonly state: BackupState;
+  /** The error code with which this node would refuse it now; null if it would not. */
+  readonly refusal: string | null;
   /** When this node first held a version of the backup. */
   readonly heldSince: number;
   /** Present for a will that a recovery can take over only by guardians' matches: the guardians whose matches count. */

@@ -55,7 +55,8 @@ function factsOf({ votes = QUORUM.map((index) => approvalBy(index, {}, FIRST, 0)
           ...{ isOwnerTold: true, signedBefore: NOW, signedLast: NOW, openedAt: NOW, earlier: null },
           ...{ decidedBy: NOW + DAY, overriddenAt: null },
         });
-  const backup = { backupId: BACKUP, state, heldSince: 0, overriders: [], isOverridden: false, guesses: null };
+  const refusal = state.heirs?.refusal?.code ?? null;
+  const backup = { backupId: BACKUP, state, refusal, heldSince: 0, overriders: [], isOverridden: false, guesses: null };
   return {
     ...common,
     ...{ kind, status: vetoed ? 'vetoed' : 'approved', approvedAt: 0, delayEndsAt: null, expiresAt: NOW + DAY },

@@ -15,7 +15,7 @@ import { objectionTasks } from './objections.js';
 type Task = TaskTopic & Pick<CaseTask, 'occasion'>;
 
 /** The stages of a backup, most advanced first. */
-const BY_PROGRESS = ['ready', 'locked', 'waiting', 'matching', 'voting', 'vetoed'] as const;
+const BY_PROGRESS = ['ready', 'locked', 'blocked', 'waiting', 'matching', 'voting', 'vetoed'] as const;
 
 export function caseProgress(facts: CaseFacts): CaseProgress {
   const { status, backups, earlyVetoes, keyTasks = [], now } = facts;
@@ -60,10 +60,14 @@ function stageOf(facts: CaseFacts): CaseStage {
   return BY_PROGRESS.find((stage) => stages.has(stage)) ?? 'approved';
 }
 
-function backupStage({ state, guesses, matchedBy }: CaseBackupFacts): CaseStage {
+function backupStage({ state, refusal, guesses, matchedBy }: CaseBackupFacts): CaseStage {
   if (state.status === 'released' || state.status === 'vetoed') return state.status;
-  if (state.heirs?.refusal?.code === 'CLAIM_EXPIRED') return 'expired';
-  if (state.status === 'releasable') return guesses?.left === 0 ? 'locked' : 'ready';
+  if (refusal === 'CLAIM_EXPIRED') return 'expired';
+  if (state.status === 'releasable') {
+    // Enough other guardians may have ended their waits before this one.
+    if (refusal !== null && refusal !== 'DELAY_NOT_OVER') return 'blocked';
+    return guesses?.left === 0 ? 'locked' : 'ready';
+  }
   if (state.certificate !== null) return 'waiting';
   return state.heirs === undefined && matchedBy === undefined ? 'voting' : 'matching';
 }

@@ -21,7 +21,8 @@ export type CaseTaskKind = (typeof CASE_TASKS)[number];
 
 /**
  * What a claim is waiting for, by its most advanced backup. `approved` means that it has the votes, but this node has
- * no backup that it could release. `locked` means that the wait is over and no guess is left.
+ * no backup that it could release. `locked` means that the wait is over and no guess is left. `blocked` means that it is
+ * over, but this node cannot release.
  */
 export const CASE_STAGES = [
   'unadmitted',
@@ -29,6 +30,7 @@ export const CASE_STAGES = [
   'approved',
   'matching',
   'waiting',
+  'blocked',
   'locked',
   'ready',
   'released',
@@ -81,7 +83,7 @@ export interface CaseProgress {
 export const CASE_GROUPS = ['todo', 'others', 'waiting', 'ready', 'vetoed'] as const;
 export type CaseGroup = (typeof CASE_GROUPS)[number];
 
-const WITH_OTHERS: readonly CaseStage[] = ['unadmitted', 'voting', 'approved', 'matching', 'locked'];
+const WITH_OTHERS: readonly CaseStage[] = ['unadmitted', 'voting', 'approved', 'matching', 'blocked', 'locked'];
 
 /** A case can be in several groups, because each of its backups progresses separately. */
 export function isInCaseGroup(

@@ -3,6 +3,7 @@ import type { CaseBackup, CaseView } from '@wardkeep/operator';
 import { Hint, Icon, SectionCard, useFormat, useNow } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Fact } from '../../shell/facts.js';
+import { BlockedNotice } from './blocked-notice.js';
 import { hasReleaseDate, isGuessed, isInReach, isUnderWay, noBackupMessage } from './case-state.js';
 import { EnrolmentDates } from './enrolment-dates.js';
 import { DisputeNotice } from './overrides/dispute-notice.js';
@@ -18,12 +19,12 @@ interface Props {
 function HeirsMissing({ caseView, backup }: Props): React.JSX.Element | null {
   const { t } = useTranslation();
   const format = useFormat();
-  const now = useNow(60_000);
   const { heirs, status, isSuperseded } = backup;
-  if (heirs === null || status === 'released' || isSuperseded || !isUnderWay(caseView, now)) return null;
+  if (heirs === null || status === 'released' || status === 'blocked' || isSuperseded || !isUnderWay(caseView))
+    return null;
   const { missing, waitsUntil, doubledBy } = heirs;
   if (missing === 'CLAIM_VETOED' && backup.isDisputed === true) return null;
-  const isWaiting = missing !== null && waitsUntil !== null && hasReleaseDate(caseView, backup, now);
+  const isWaiting = missing !== null && waitsUntil !== null && hasReleaseDate(caseView, backup);
   return (
     <Alert color={missing === null ? 'green' : 'gray'} icon={<Icon name={isWaiting ? 'clock' : 'info'} />}>
       <Text size="sm" fw={600}>
@@ -78,11 +79,13 @@ function BackupRow({ caseView, backup }: Props): React.JSX.Element {
             {backup.isOlder === true ? <Badge color="yellow">{t('backup.older')}</Badge> : null}
             <Badge color={backup.held ? 'green' : 'yellow'}>{t(backup.held ? 'backup.held' : 'backup.notHeld')}</Badge>
             {backup.status === 'released' ? <Badge color="green">{t('status.released')}</Badge> : null}
+            {backup.status === 'expired' ? <Badge color="gray">{t('status.expired')}</Badge> : null}
             {backup.isVetoed ? <Badge color="red">{t(isDisputed ? 'status.disputed' : 'status.vetoed')}</Badge> : null}
             {guesses.left === 0 ? <Badge color="red">{t('backup.locked')}</Badge> : null}
           </Group>
         </Group>
         {isDisputed ? <DisputeNotice of="item" overriddenAt={backup.overriddenAt} /> : null}
+        {backup.status === 'blocked' ? <BlockedNotice refusal={backup.refusal} /> : null}
         <HeirsMissing caseView={caseView} backup={backup} />
         {backup.waitRestartedAt === undefined || backup.isSuperseded ? null : (
           <Alert color="yellow" icon={<Icon name="clock" />}>
@@ -106,7 +109,7 @@ function BackupRow({ caseView, backup }: Props): React.JSX.Element {
             label={t('backup.committed')}
             value={backup.committedAt === null ? t('backup.notCommitted') : format.date(backup.committedAt)}
           />
-          {backup.releasableAt === null || !hasReleaseDate(caseView, backup, now) ? null : (
+          {backup.releasableAt === null || !hasReleaseDate(caseView, backup) ? null : (
             <Fact label={t('backup.releasable')} value={format.time(backup.collectableAt ?? backup.releasableAt)} />
           )}
         </dl>

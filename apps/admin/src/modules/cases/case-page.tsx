@@ -1,5 +1,5 @@
 import { type CaseView, findRevocable } from '@wardkeep/operator';
-import { ErrorNotice, Page, UnsavedInputGuard, useNow } from '@wardkeep/ui';
+import { ErrorNotice, Page, UnsavedInputGuard } from '@wardkeep/ui';
 import { startTransition, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useNavigate, useParams, useSearchParams } from 'react-router';
@@ -67,10 +67,9 @@ function CaseScreens(props: {
   readonly onSigned: () => void;
 }): React.JSX.Element {
   const { caseView, mayAct, onSigned } = props;
-  const now = useNow(60_000);
   const [query] = useSearchParams();
-  const flows = mayAct ? openFlows(caseView, props.self, now) : [];
-  const mayHold = mayAct && caseView.heirs?.mayMatch === true && isUnderWay(caseView, now);
+  const flows = mayAct ? openFlows(caseView, props.self) : [];
+  const mayHold = mayAct && caseView.heirs?.mayMatch === true && isUnderWay(caseView);
   const open: CaseScreen[] = ['overview', 'all', 'backups', ...(mayHold ? (['hold'] as const) : []), ...flows];
   const asked = open.find((screen) => screen === query.get('show'));
   const shown = asked ?? taskFlows(caseView, flows)[0]?.screen ?? 'overview';

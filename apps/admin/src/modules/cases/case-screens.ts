@@ -57,9 +57,9 @@ function approverFlows(caseView: CaseView, self: number | null): CaseScreen[] {
 }
 
 /** A claim that has opened everything can still take it over, so objections outlast the other flows. */
-function objectionFlows(caseView: CaseView, now: number): CaseScreen[] {
+function objectionFlows(caseView: CaseView): CaseScreen[] {
   const isAsked = caseView.progress.tasks.some(({ kind }) => kind === 'objection' || kind === 'rejection');
-  const isLive = isUnderWay(caseView, now);
+  const isLive = isUnderWay(caseView);
   return [
     ...when(isAsked, 'objection'),
     ...when(isAsked && !isLive, 'reject'),
@@ -87,9 +87,9 @@ function keyFlows(caseView: CaseView): CaseScreen[] {
 }
 
 /** The flows that this guardian could sign now, whether or not a task asks for them. */
-export function openFlows(caseView: CaseView, self: number | null, now: number): CaseScreen[] {
-  const lasting = [...objectionFlows(caseView, now), ...keyFlows(caseView)];
-  if (!isUnderWay(caseView, now)) return lasting;
+export function openFlows(caseView: CaseView, self: number | null): CaseScreen[] {
+  const lasting = [...objectionFlows(caseView), ...keyFlows(caseView)];
+  if (!isUnderWay(caseView)) return lasting;
   return [
     ...lasting,
     ...when(caseView.progress.stage === 'unadmitted', 'admit'),

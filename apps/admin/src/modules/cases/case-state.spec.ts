@@ -6,26 +6,24 @@ import { hasReleaseDate, isUnderWay, noonOf } from './case-state.js';
 
 const backupOf = (status: string, changes: object = {}) =>
   ({ status, isSuperseded: false, heirs: null, ...changes }) as CaseBackup;
-const caseOf = (status: string, ...backups: CaseBackup[]) =>
-  ({ status, expiresAt: 10, backups }) as unknown as CaseView;
+const caseOf = (status: string, ...backups: CaseBackup[]) => ({ status, backups }) as unknown as CaseView;
 
 describe('when a case is shown', () => {
   it('stays open after a release only while another backup can follow', () => {
     const both = caseOf('released', backupOf('released'), backupOf('waiting'));
-    expect([isUnderWay(both, 10), isUnderWay(both, 11)]).toEqual([true, false]);
-    expect(isUnderWay(caseOf('released', backupOf('released')), 0)).toBe(false);
+    expect([isUnderWay(both), isUnderWay({ ...both, hasEnded: true })]).toEqual([true, false]);
+    expect(isUnderWay(caseOf('released', backupOf('released')))).toBe(false);
   });
 
   it.each([
     ['approved', backupOf('waiting'), true],
     ['approved', backupOf('vetoed'), false],
-    ['approved', backupOf('waiting', { isSuperseded: true }), false],
-    ['approved', backupOf('waiting', { heirs: { missing: 'CLAIM_EXPIRED' } }), false],
-    ['withdrawn', backupOf('releasable'), false],
-    ['rejected', backupOf('waiting'), false],
-    ['expired', backupOf('releasable'), false],
+    ['approved', backupOf('superseded'), false],
+    ['approved', backupOf('expired'), false],
+    ['approved', backupOf('blocked'), false],
+    ['withdrawn', backupOf('withdrawn'), false],
   ])('shows a release date only if a release is possible: %s %j', (status, backup, expected) => {
-    expect(hasReleaseDate(caseOf(status, backup), backup, 0)).toBe(expected);
+    expect(hasReleaseDate(caseOf(status, backup), backup)).toBe(expected);
   });
 
   it('keeps a date of death on its day in every time zone', () => {

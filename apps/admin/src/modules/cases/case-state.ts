@@ -7,23 +7,19 @@ export const isDecidable = ({ status }: Pick<CaseView, 'status'>): boolean => !i
 
 /** Whether a backup can still be released. After a claim's first release, others may follow, also under another name. */
 export function isUnderWay(
-  caseView: Pick<CaseView, 'status' | 'expiresAt' | 'backups' | 'wills'> & Partial<Pick<CaseView, 'heirs'>>,
-  now: number,
+  caseView: Pick<CaseView, 'status' | 'hasEnded' | 'backups' | 'wills'> & Partial<Pick<CaseView, 'heirs'>>,
 ): boolean {
-  if (caseView.status !== 'released') return isDecidable(caseView);
-  if (caseView.heirs?.names.some(({ isSearched }) => !isSearched) === true) return now <= caseView.expiresAt;
+  if (caseView.hasEnded === true) return false;
+  if (caseView.status !== 'released') return true;
+  if (caseView.heirs?.names.some(({ isSearched }) => !isSearched) === true) return true;
   const hasBackup = caseView.backups.some((each) => isInReach(each) && each.status !== 'released');
   const hasWill = (caseView.wills ?? []).some(({ status }) => status !== 'taken-over' && status !== 'expired');
-  return now <= caseView.expiresAt && (hasBackup || hasWill);
+  return hasBackup || hasWill;
 }
 
 /** Whether the backup's release date holds. A veto or the end of the claim voids it, and a restore makes it unknown. */
-export const hasReleaseDate = (caseView: CaseView, backup: CaseBackup, now: number): boolean =>
-  isUnderWay(caseView, now) &&
-  caseView.awaitedGuardians === undefined &&
-  !backup.isSuperseded &&
-  ['waiting', 'releasable'].includes(backup.status) &&
-  backup.heirs?.missing !== 'CLAIM_EXPIRED';
+export const hasReleaseDate = ({ awaitedGuardians }: CaseView, { status }: CaseBackup): boolean =>
+  awaitedGuardians === undefined && (status === 'waiting' || status === 'releasable');
 
 /** A path that guardians alone unlock has nothing to guess, and a nominal limit above the maximum. */
 export const isGuessed = ({ guesses }: CaseBackup): boolean => guesses.limit <= LIMITS.guessLimitMaximum;

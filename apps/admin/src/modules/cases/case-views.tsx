@@ -1,6 +1,6 @@
 import { Button, Group, Stack, Text } from '@mantine/core';
 import { type CaseView, knownWaitEnd } from '@wardkeep/operator';
-import { Hint, Icon, Page, SectionCard, useFormat, useNow } from '@wardkeep/ui';
+import { Hint, Icon, Page, SectionCard, useFormat } from '@wardkeep/ui';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
@@ -16,7 +16,7 @@ import { CaseStatus } from './case-status.js';
 import { CaseActions, OwnVote, TaskNotice } from './case-tasks.js';
 import { CaseTimeline } from './case-timeline.js';
 import { CaseVotes } from './case-votes.js';
-import { CaseWarnings, PracticeNotice } from './case-warnings.js';
+import { CasePauses, CaseWarnings, PracticeNotice } from './case-warnings.js';
 import { CaseWills } from './case-wills.js';
 import { Fold } from './fold.js';
 import { BouncePanel } from './inheritance/bounce-panel.js';
@@ -69,6 +69,7 @@ export function CaseOverview({ caseView, mayAct }: Props): React.JSX.Element {
           <Hint>{t('case.estimated')}</Hint>
         ) : null}
         <CaseWarnings caseView={caseView} />
+        <CasePauses caseView={caseView} />
         <KeyQuestions caseView={caseView} />
         <CaseOverrides caseView={caseView} />
         <Fold label={t('screens.more')} isOpen={caseView.ownDecision === null}>
@@ -95,9 +96,8 @@ export function CaseDetails({
   part,
 }: Props & { readonly part: 'all' | keyof typeof EXCERPTS }): React.JSX.Element {
   const { t } = useTranslation();
-  const now = useNow(60_000);
   const mayDecide = mayAct && isDecidable(caseView);
-  const mayContinue = mayAct && isUnderWay(caseView, now);
+  const mayContinue = mayAct && isUnderWay(caseView);
   const panels: Readonly<Record<string, ReactNode>> = {
     notice: <TaskNotice caseView={caseView} mayAct={mayAct} />,
     questions: <KeyQuestions caseView={caseView} />,

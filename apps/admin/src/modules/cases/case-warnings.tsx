@@ -46,13 +46,33 @@ function OtherClaims(props: { readonly title: string; readonly claims: Claims })
   );
 }
 
+function vetoMessageOf({ status, progress }: CaseView): string {
+  if (progress.hasVeto) return 'case.vetoedText';
+  return status === 'released' ? 'case.vetoedReleased' : 'case.vetoedEnded';
+}
+
+/** The claim's pauses, which still matter after their task, or the claim, has ended. */
+export function CasePauses({ caseView }: { readonly caseView: CaseView }): React.JSX.Element | null {
+  const { t } = useTranslation();
+  const format = useFormat();
+  const pauses = caseView.objections.filter(({ kind }) => kind !== 'rejection');
+  if (pauses.length === 0) return null;
+  return (
+    <Alert color="yellow" icon={<Icon name="clock" />}>
+      {pauses.map(({ id, kind, name, knownAt }) => (
+        <div key={id}>{t(`objection.by.${kind}`, { name, time: format.time(knownAt) })}</div>
+      ))}
+    </Alert>
+  );
+}
+
 /** Everything that speaks against a claim. It is empty for an ordinary one. */
 export function CaseWarnings({ caseView }: { readonly caseView: CaseView }): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
   const now = useNow(60_000);
   const { hasVeto, isDisputed = false } = caseView.progress;
-  const vetoedAt = caseView.vetoes.at(-1)?.issuedAt;
+  const { vetoedAt } = caseView;
   const { rivals = [], holds = [] } = caseView.heirs ?? {};
   const { contradictions, contestedClaims } = caseView;
   const earlier = without(caseView.earlierClaims, [...rivals, ...contradictions, ...contestedClaims]);
@@ -69,9 +89,9 @@ export function CaseWarnings({ caseView }: { readonly caseView: CaseView }): Rea
         </Alert>
       ) : null}
       {hasVeto && isDisputed ? <DisputeNotice of="claim" overriddenAt={findDisputeLifted(caseView)} /> : null}
-      {hasVeto && !isDisputed && vetoedAt !== undefined ? (
+      {vetoedAt !== undefined && !(hasVeto && isDisputed) ? (
         <Alert color="red" icon={<Icon name="warning" />} title={t('case.vetoed')}>
-          {t('case.vetoedText', { time: format.time(vetoedAt) })}
+          {t(vetoMessageOf(caseView), { time: format.time(vetoedAt) })}
         </Alert>
       ) : null}
       <ContestedClaims claims={contestedClaims} />

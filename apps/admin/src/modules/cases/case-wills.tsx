@@ -3,6 +3,7 @@ import type { CaseView, CaseWill } from '@wardkeep/operator';
 import { Icon, readableDisplay, SectionCard, useFormat, useNow } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Fact } from '../../shell/facts.js';
+import { BlockedNotice } from './blocked-notice.js';
 import { EnrolmentDates } from './enrolment-dates.js';
 import { DisputeNotice } from './overrides/dispute-notice.js';
 import { RenamedNotice } from './renamed-notice.js';
@@ -87,7 +88,8 @@ function WillRow({ caseView, will }: Props & { readonly will: CaseWill }): React
     <li className="admin-row">
       <Stack gap="sm">
         <Text fw={650}>{t('wills.version', { id: will.backupId.slice(0, 8), version: will.backupVersion })}</Text>
-        {will.isDisputed === true ? null : (
+        {will.refusal === undefined ? null : <BlockedNotice refusal={will.refusal} />}
+        {will.isDisputed === true || will.refusal !== undefined ? null : (
           <Text size="sm">
             {t(`wills.status.${status}`, { time: will.readyAt === null ? '' : format.time(will.readyAt) })}
           </Text>

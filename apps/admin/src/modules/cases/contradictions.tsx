@@ -1,7 +1,7 @@
 import { Alert, Radio, Stack, Text } from '@mantine/core';
 import type { CaseView } from '@wardkeep/operator';
 import { OTHER_PERSON_FINDINGS } from '@wardkeep/protocol/internal';
-import { ConfirmByHold, ErrorNotice, Icon, useFormat, useNow } from '@wardkeep/ui';
+import { ConfirmByHold, ErrorNotice, Icon, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
@@ -40,10 +40,9 @@ function OtherPersonForm(props: { readonly claimId: string; readonly otherClaimI
 export function Contradictions({ caseView }: { readonly caseView: CaseView }): React.JSX.Element | null {
   const { t } = useTranslation();
   const format = useFormat();
-  const now = useNow(60_000);
-  const mayDecide = useMe().data?.role !== 'viewer' && isUnderWay(caseView, now);
+  const mayDecide = useMe().data?.role !== 'viewer' && isUnderWay(caseView);
   const { contradictions, kind } = caseView;
-  if (contradictions.length === 0 || (kind === 'recovery' && !isUnderWay(caseView, now))) return null;
+  if (contradictions.length === 0 || (kind === 'recovery' && !isUnderWay(caseView))) return null;
   return (
     <Alert color="red" icon={<Icon name="info" />} title={t(`alive.title.${kind}`)}>
       <Stack gap="xs">

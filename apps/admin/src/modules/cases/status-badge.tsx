@@ -8,6 +8,7 @@ const COLORS: Readonly<Record<CaseStage, string>> = {
   approved: 'blue',
   matching: 'blue',
   waiting: 'yellow',
+  blocked: 'yellow',
   locked: 'red',
   ready: 'green',
   released: 'green',
@@ -42,6 +43,7 @@ export function StatusBadges({ summary }: { readonly summary: CaseSummary }): Re
       {hasVeto && stage !== 'vetoed' ? (
         <Badge color="red">{t(isDisputed ? 'case.partlyDisputed' : 'case.partlyVetoed')}</Badge>
       ) : null}
+      {!hasVeto && summary.vetoedAt !== undefined ? <Badge color="red">{t('status.vetoed')}</Badge> : null}
       {summary.kind === 'inheritance' ? <Badge color="gray">{t('case.inheritance')}</Badge> : null}
       {summary.identityStatus === 'differs' ? <Badge color="red">{t('case.identityDiffers')}</Badge> : null}
     </Group>

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { CaseView } from '@wardkeep/operator';
+import { caseBackupStatus, type CaseView } from '@wardkeep/operator';
 import { findCarriedPolicy, guessesLeft, hasRestartedWait, type OverrideScope } from '@wardkeep/protocol/internal';
 import { Database } from '../../platform/database/index.js';
 import { PlanService } from '../backups/policies/plan.service.js';
@@ -9,6 +9,7 @@ import type { BackupSnapshot, ClaimSnapshot } from '../claims/status/claim-snaps
 import { findUnsignedOverride } from '../claims/voting/own-overrides.js';
 import { FederationService } from '../membership/federation.service.js';
 import { GuessCounterService } from '../release/attempts/guess-counter.service.js';
+import { CaseGateService } from './case-gate.service.js';
 import { CaseOverridesService } from './case-overrides.service.js';
 import { pageOfCase } from './case-page.js';
 import { contactOf } from './identity-view.js';
@@ -29,6 +30,7 @@ export class CaseBackupService {
     private readonly wills: CaseWillService,
     private readonly overrides: CaseOverridesService,
     private readonly dates: ReleaseDatesService,
+    private readonly gate: CaseGateService,
   ) {}
 
   async describeAll(
@@ -72,6 +74,8 @@ export class CaseBackupService {
     const held = await this.parts.find(this.db, manifestId, on, membership.current.epoch);
     // Correct guesses do not count against the limit, here or in an unlock. Failures on other claimable versions do.
     const spent = counter.last - counter.successes + counter.elsewhere;
+    const refusal = (await this.gate.findRefusal(snapshot, backup)) ?? (held === null ? 'PARTS_NOT_HELD' : null);
+    const isVetoed = state.status === 'vetoed' || refusal === 'CLAIM_VETOED';
     return {
       manifestId,
       backupId,
@@ -87,13 +91,14 @@ export class CaseBackupService {
       contact: await this.contactOf(backup, snapshot),
       held: held !== null,
       isSuperseded: !backup.isClaimable,
-      status: state.status,
+      status: caseBackupStatus(state, refusal),
+      refusal,
       approvalsNeeded: state.approvalsNeeded,
       releasableAt: state.releasableAt,
       ...(hasRestartedWait(snapshot.state, backup) && { waitRestartedAt: backup.committedAt }),
       collectableAt: this.dates.find(snapshot, backup)?.at,
-      isVetoed: state.status === 'vetoed',
-      ...(state.status === 'vetoed' && backup.isDisputed && { isDisputed: true }),
+      isVetoed,
+      ...(isVetoed && backup.isDisputed && { isDisputed: true }),
       overriddenAt: backup.overriddenAt,
       toOverride: this.findOverride(backup, snapshot),
       guesses: { spent, limit: counter.limit, left: guessesLeft(counter.limit, spent) },

@@ -6,17 +6,20 @@ import {
   guessesLeft,
   isWillAtStake,
   keyToOverride,
+  type WillStatus,
   unlockOf,
+  willStatusOf,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';
-import type { BackupSnapshot, ClaimSnapshot, ItemSnapshot } from '../claims/status/claim-snapshot.js';
+import type { BackupSnapshot, ClaimSnapshot, ItemSnapshot, WillSnapshot } from '../claims/status/claim-snapshot.js';
 import { DismissalService } from '../claims/pause/dismissal.service.js';
 import { ClaimStatusService } from '../claims/status/claim-status.service.js';
 import { inheritanceFactsOf, laterChecksOf } from '../inheritance/inheritance-facts.js';
 import { InheritanceIdentityService } from '../inheritance/inheritance-identity.service.js';
 import { GuessCounterService } from '../release/attempts/guess-counter.service.js';
 import { acceptedOf } from '../statements/accepted-statements.js';
+import { CaseGateService } from './case-gate.service.js';
 import { CaseOverridesService } from './case-overrides.service.js';
 import { CaseRecordsService } from './case-records.service.js';
 import { decisionOf, shownStatusOf } from './decision-views.js';
@@ -37,6 +40,7 @@ export class CaseProgressService {
     private readonly overrides: CaseOverridesService,
     private readonly people: InheritanceIdentityService,
     private readonly dates: ReleaseDatesService,
+    private readonly gate: CaseGateService,
   ) {}
 
   /** @param self - This guardian's index, unless it has left the federation. */
@@ -63,7 +67,7 @@ export class CaseProgressService {
       joins: joins.map(({ id, received_at: knownAt }) => ({ id, knownAt })),
       backups: [
         ...(await Promise.all(claimable.map((backup) => this.backupFactsOf(backup, snapshot)))),
-        ...willFactsOf(snapshot),
+        ...(await Promise.all(willsShown(snapshot).map((will) => this.willFactsOf(will, snapshot)))),
       ],
       keyTasks: await this.overrides.listTasks(snapshot, self),
       earlyVetoes: await this.earlyVetoesOf(snapshot),
@@ -74,9 +78,11 @@ export class CaseProgressService {
   private async backupFactsOf(backup: BackupSnapshot, snapshot: ClaimSnapshot): Promise<BackupFacts> {
     const { row, state, terms } = backup;
     const versions = snapshot.backups.filter((other) => other.row.backup_id === row.backup_id);
+    const refusal = await this.gate.findRefusal(snapshot, backup);
     return {
       backupId: row.backup_id,
-      state: this.federationStateOf(backup, snapshot),
+      state: this.federationStateOf(backup, snapshot, refusal),
+      refusal,
       heldSince: Math.min(...versions.map((version) => version.row.committed_at ?? 0)),
       terms,
       overriders: overridersOf(backup, snapshot),
@@ -86,15 +92,32 @@ export class CaseProgressService {
   }
 
   /** Replaces this node's wait by the federation's. Any other obstacle here, such as a hold, still counts. */
-  private federationStateOf(backup: BackupSnapshot, snapshot: ClaimSnapshot): BackupFacts['state'] {
+  private federationStateOf(
+    backup: BackupSnapshot,
+    snapshot: ClaimSnapshot,
+    refusal: string | null,
+  ): BackupFacts['state'] {
     const { state } = backup;
     const date = this.dates.find(snapshot, backup);
     if (date === null) return state;
-    const now = this.clock.now();
-    const isOnlyWaiting =
-      (state.heirs?.refusal?.code ?? 'DELAY_NOT_OVER') === 'DELAY_NOT_OVER' && now < (state.releasableAt ?? now);
-    const isReady = now >= date.at && (state.status === 'releasable' || isOnlyWaiting);
-    return { ...state, releasableAt: date.at, status: isReady ? 'releasable' : 'waiting' };
+    const isOver = this.clock.now() >= date.at && (state.status === 'releasable' || refusal === 'DELAY_NOT_OVER');
+    return { ...state, releasableAt: date.at, status: isOver ? 'releasable' : 'waiting' };
+  }
+
+  private async willFactsOf(will: WillSnapshot, snapshot: ClaimSnapshot): Promise<BackupFacts> {
+    const { backupId, enrolledAt: heldSince, matchedBy } = will;
+    const status = willStatusOf(snapshot.state, will, this.clock.now());
+    const facts = {
+      backupId,
+      state: willStateOf(will, status),
+      refusal: status === 'expired' ? 'CLAIM_EXPIRED' : await this.gate.findWillObstacle(snapshot, will),
+      heldSince,
+      terms: null,
+      overriders: overridersOf(will, snapshot),
+      isOverridden: will.overriddenAt !== null,
+      guesses: null,
+    };
+    return will.link === 'backup' ? facts : { ...facts, matchedBy, wasMatched: will.link !== null };
   }
 
   private async guessesOf(backup: BackupSnapshot, snapshot: ClaimSnapshot): Promise<BackupFacts['guesses']> {
@@ -131,23 +154,11 @@ function overridersOf({ row, vetoedBy }: ItemSnapshot, { facts, membership }: Cl
 }
 
 /** The wills that are at stake, or on which a guardian has begun an override. */
-function willFactsOf(snapshot: ClaimSnapshot): BackupFacts[] {
-  return snapshot.wills.flatMap((will) => {
-    const { backupId, enrolledAt: heldSince, matchedBy } = will;
-    const overriders = overridersOf(will, snapshot);
-    if (!isWillAtStake(will) && overriders.length === 0) return [];
-    // A deletion stops the take-over as a veto does.
-    const state =
-      will.deletedAt === null || will.takenBy !== null ? will.state : { ...will.state, status: 'vetoed' as const };
-    const facts = {
-      backupId,
-      state,
-      heldSince,
-      terms: null,
-      overriders,
-      isOverridden: will.overriddenAt !== null,
-      guesses: null,
-    };
-    return [will.link === 'backup' ? facts : { ...facts, matchedBy, wasMatched: will.link !== null }];
-  });
+const willsShown = (snapshot: ClaimSnapshot): WillSnapshot[] =>
+  snapshot.wills.filter((will) => isWillAtStake(will) || overridersOf(will, snapshot).length > 0);
+
+/** A deletion stops the take-over as a veto does, and the take-over can be due later than the end of the wait. */
+function willStateOf({ state, readyAt }: WillSnapshot, status: WillStatus): BackupFacts['state'] {
+  if (status === 'deleted') return { ...state, status: 'vetoed' };
+  return status === 'waiting' ? { ...state, status: 'waiting', releasableAt: readyAt } : state;
 }

@@ -6,6 +6,7 @@ import { PlanService } from '../backups/policies/plan.service.js';
 import { type ClaimSnapshot, findApproval, type WillSnapshot } from '../claims/status/claim-snapshot.js';
 import { findUnsignedOverride } from '../claims/voting/own-overrides.js';
 import { FederationService } from '../membership/federation.service.js';
+import { CaseGateService } from './case-gate.service.js';
 import { contactOf, identityView } from './identity-view.js';
 
 const MATCHABLE: readonly CaseWill['status'][] = ['needs-backup', 'needs-meeting', 'vetoed', 'deleted'];
@@ -17,6 +18,7 @@ export class CaseWillService {
     private readonly clock: Clock,
     private readonly federation: FederationService,
     private readonly plans: PlanService,
+    private readonly gate: CaseGateService,
   ) {}
 
   /** Empty before q approvals: anyone can open a claim, and a plan names other people. */
@@ -38,9 +40,11 @@ export class CaseWillService {
     const status = willStatusOf(state, will, now);
     const isUnmatched = self !== undefined && findApproval(snapshot, self) !== undefined && !matchedBy.includes(self);
     const guardians = membership.chain.flatMap(({ config }) => config.guardians);
+    const refusal = await this.gate.findWillObstacle(snapshot, will);
     return {
       ...{ backupId, backupVersion, enrolledAt, deletedAt, readyAt, overriddenAt, status },
       ...(status === 'vetoed' && will.isDisputed && { isDisputed: true }),
+      ...(refusal !== null && { refusal }),
       renamedAt: will.renamedAt,
       firstEnrolledAt: will.firstEnrolledAt,
       committedAt: will.row.committed_at,

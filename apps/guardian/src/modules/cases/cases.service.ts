@@ -28,6 +28,8 @@ import { ContestedClaimsService } from './contested-claims.service.js';
 import {
   admissionViews,
   decisionOf,
+  findVetoTime,
+  hasEnded,
   overrideViews,
   shownStatusOf,
   signerOf,
@@ -167,6 +169,7 @@ export class CasesService {
     const isDateEstimated =
       hasDate && snapshot.backups.some((each) => this.dates.find(snapshot, each)?.isEstimate === true);
     const awaitedGuardians = progress.waitEndsAt === null ? null : this.dates.findAwaited(snapshot);
+    const vetoedAt = findVetoTime(snapshot, progress.hasVeto);
     return {
       claimId: claim.claim_id,
       kind: claim.kind,
@@ -195,6 +198,8 @@ export class CasesService {
         ...(isDisputed && { isDisputed }),
         tasks: tasks.map(({ occasion: _occasion, ...task }) => task),
       },
+      ...(hasEnded(snapshot, this.clock.now()) && { hasEnded: true }),
+      ...(vetoedAt !== undefined && { vetoedAt }),
       ...(isDateEstimated && { isDateEstimated }),
       ...(awaitedGuardians !== null && { awaitedGuardians }),
       delayEndsAt: state.delayEndsAt,

@@ -93,6 +93,19 @@ export function vetoViews(vetoes: readonly StatementRow[]): CaseView['vetoes'] {
   });
 }
 
+/**
+ * When an owner key last vetoed the claim. A veto that an override has lifted is left out, unless the claim failed anyway.
+ *
+ * @param holds - Whether a veto holds on an item that has not been released.
+ */
+export function findVetoTime(snapshot: ClaimSnapshot, holds: boolean): number | undefined {
+  const { facts, backups } = snapshot;
+  const status = shownStatusOf(snapshot);
+  const isShown =
+    status === 'released' ? backups.some(({ vetoedBy }) => vetoedBy.length > 0) : isFinalClaimStatus(status);
+  return holds || isShown ? vetoViews(facts.vetoes).at(-1)?.issuedAt : undefined;
+}
+
 export function unlockViews(unlocks: readonly Unlock[], membership: Membership): CaseView['unlocks'] {
   return unlocks.map(({ statement, by, path, limit }) => {
     const { id, body } = statement;

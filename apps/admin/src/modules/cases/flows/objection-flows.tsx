@@ -47,6 +47,7 @@ export function ObjectionFlow({ caseView }: Props): React.JSX.Element {
       {contacts.length === 0 ? null : <Text size="sm">{t('objection.contact', { contact: contacts.join('; ') })}</Text>}
       <Text fw={600}>
         {stage === 'ready' ? `${t('objection.ready')} ` : null}
+        {stage === 'blocked' ? `${t('case.meaning.blocked')} ` : null}
         {stage === 'ready' || waitEndsAt === null ? null : `${t('case.until', { time: format.time(waitEndsAt) })} `}
         {t('objection.needed', { rejections: caseView.rejections, needed: caseView.rejectionsToClose })}
       </Text>

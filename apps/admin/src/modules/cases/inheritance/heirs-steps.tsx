@@ -11,6 +11,7 @@ const STEP_OF: Readonly<Partial<Record<CaseStage, (typeof STEPS)[number]>>> = {
   voting: 'vote',
   matching: 'match',
   waiting: 'wait',
+  blocked: 'collect',
   locked: 'collect',
   ready: 'collect',
 };
