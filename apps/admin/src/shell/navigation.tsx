@@ -6,7 +6,7 @@ import { Link, NavLink } from 'react-router';
 import { useAdminQuery, useConditions, useFederation } from '../api/queries.js';
 import { useCaseNotices } from '../modules/cases/case-notices.js';
 import { CASES_EVERY_MS } from '../modules/cases/use-cases.js';
-import { hasLeft } from '../modules/federation/find-self.js';
+import { hasLeft, isOutOfService } from '../modules/federation/find-self.js';
 import { listProblems } from '../modules/monitoring/problems.js';
 import { copyStateOf } from '../modules/share-files/copies/copy-state.js';
 import { useCopies } from '../modules/share-files/copies/use-copies.js';
@@ -71,7 +71,8 @@ function Count({ count, message }: { readonly count: number; readonly message: s
 
 export function Navigation(props: { readonly isOpen: boolean; readonly role: OperatorRole }): React.JSX.Element {
   const { t } = useTranslation();
-  const isSealed = useFederation().data?.sealed === true;
+  const status = useFederation().data;
+  const isSealed = status?.sealed === true;
   const todo = useAdminQuery('cases', {
     query: { status: 'todo', limit: 10 },
     everyMs: CASES_EVERY_MS,
@@ -93,7 +94,7 @@ export function Navigation(props: { readonly isOpen: boolean; readonly role: Ope
     { to: '/cases', label: t('inbox.title'), icon: 'inbox', isWanted: isSealed },
     { to: '/erasures', label: t('erasures.title'), icon: 'trash', isWanted: erasures.all > 0 },
     { to: '/conditions', label: t('conditions.title'), icon: 'shield', isWanted: true },
-    { to: '/invites', label: t('invites.title'), icon: 'ticket', isWanted: isSealed },
+    { to: '/invites', label: t('invites.title'), icon: 'ticket', isWanted: isSealed && !isOutOfService(status) },
     { to: '/federation', label: t('federation.title'), icon: 'network', isWanted: isSealed },
     { to: '/log', label: t('log.title'), icon: 'book', isWanted: true },
     { to: '/operators', label: t('operators.title'), icon: 'key', isWanted: isAdmin },

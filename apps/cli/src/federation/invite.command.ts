@@ -12,6 +12,11 @@ const DAY = 86_400;
 /** The node's maximum. */
 const PAGE_SIZE = 500;
 
+const CLOSED = {
+  'not-guardian': 'This node does not act for a current guardian, so it cannot create or revoke invites.',
+  'winding-down': 'The federation is winding down, so invites no longer work.',
+} as const;
+
 /** Newest first. */
 async function listInvites(node: NodeConsole): Promise<InviteView[]> {
   const all: InviteView[] = [];
@@ -87,8 +92,10 @@ export function addInviteCommands(program: Command, session: Session): void {
         `by guardian ${String(issuerIndex)}`,
         label ?? '',
       ]);
-      const none = ['No invites yet: wardkeep invite create'];
-      return { json: { invites }, text: rows.length === 0 ? none : table(rows, 0) };
+      const { closedBy } = await consoleOf(dir).send('invites', { query: { limit: 1 } });
+      const advice =
+        closedBy !== null ? [CLOSED[closedBy]] : rows.length === 0 ? ['No invites yet: wardkeep invite create'] : [];
+      return { json: { invites, closedBy }, text: [...(rows.length === 0 ? [] : table(rows, 0)), ...advice] };
     },
   });
 

@@ -56,7 +56,9 @@ export type InviteView = ReadonlyView<z.infer<typeof inviteView>>;
 /** GET /admin/v1/invites */
 export const invitesResponse = z.object({
   invites: z.array(inviteView),
-  /** Null once the federation admits new owners. Until then an invite serves only those who are enrolled, and their heirs. */
+  /** Why this node creates no invites; null if it does. `not-guardian`: it has left, was replaced or has yet to join. */
+  closedBy: z.enum(['not-guardian', 'winding-down']).nullable(),
+  /** Null with `closedBy`, and once the federation admits new owners. Until then an invite serves only those who are enrolled, and their heirs. */
   awaitedCopies: z
     .object({
       /** How many more guardians must have a counted copy. */

@@ -5,6 +5,7 @@ import { useTranslation } from 'react-i18next';
 import { useNavigate, useParams, useSearchParams } from 'react-router';
 import { useCase, useFederation, useMe } from '../../api/queries.js';
 import { Loading } from '../../shell/loading.js';
+import { hasLeft } from '../federation/find-self.js';
 import { type CaseScreen, isQuestion, keyScreen, keysOf, openFlows, taskFlows } from './case-screens.js';
 import { isUnderWay } from './case-state.js';
 import { CaseDetails, CaseOverview, InboxLink } from './case-views.js';
@@ -133,7 +134,7 @@ export default function CasePage(): React.JSX.Element {
         key={[caseView.claimId, page, signatures].join()}
         caseView={caseView}
         self={federation.data?.self ?? null}
-        mayAct={me.data?.role !== 'viewer'}
+        mayAct={me.data?.role !== 'viewer' && !hasLeft(federation.data?.config)}
         onSigned={onSigned}
       />
     </div>

@@ -4,9 +4,10 @@ import { CopyText, EmptyState, ErrorNotice, Icon, Page, SectionCard, useFormat, 
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, useSearchParams } from 'react-router';
-import { useMe } from '../../api/queries.js';
+import { useFederation, useMe } from '../../api/queries.js';
 import { useAction } from '../../api/use-action.js';
 import { Loading } from '../../shell/loading.js';
+import { isOutOfService } from '../federation/find-self.js';
 import { arrangeCases, type ColumnName, COLUMNS, NEWEST_FIRST, type Sorting } from './arrange-cases.js';
 import { NoticesButton } from './case-notices.js';
 import { StatusBadges } from './status-badge.js';
@@ -152,7 +153,8 @@ export default function InboxPage(): React.JSX.Element {
   useEffect(() => {
     if (isWhole && hasNextPage && !isFetching && !isError) void fetchNextPage();
   }, [isWhole, hasNextPage, isFetching, isError, fetchNextPage]);
-  const mayPractise = me.data?.role === 'admin';
+  const isOut = isOutOfService(useFederation().data);
+  const mayPractise = me.data?.role === 'admin' && !isOut;
   return (
     <Page
       title={t('inbox.title')}

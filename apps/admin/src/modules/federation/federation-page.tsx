@@ -7,7 +7,7 @@ import { Loading } from '../../shell/loading.js';
 import { ReshareSection } from '../reshare/reshare-notices.js';
 import { SuiteSection } from '../reshare/suite-section.js';
 import { ConfigFacts } from './config-facts.js';
-import { findSelf } from './find-self.js';
+import { findSelf, isOutOfService } from './find-self.js';
 import { InactiveNotice } from './inactive-notice.js';
 import { PeerRow } from './peer-row.js';
 import { TermsSection } from './terms-section.js';
@@ -50,6 +50,7 @@ export default function FederationPage(): React.JSX.Element {
   const federation = useFederation(EVERY_MS);
   const found = federation.data;
   const self = findSelf(found?.config);
+  const maySign = isAdmin && !isOutOfService(found);
   return (
     <Page title={found?.config?.name ?? t('federation.title')} text={t('federation.text')}>
       <ErrorNotice error={federation.error} />
@@ -104,9 +105,9 @@ export default function FederationPage(): React.JSX.Element {
           </SectionCard>
           <SuiteSection config={found.config} isAdmin={isAdmin} />
           <ReshareSection />
-          <TermsSection config={found.config} isAdmin={isAdmin} />
+          <TermsSection config={found.config} isAdmin={maySign} />
           <ConfigHistory />
-          <WindingDown config={found.config} standing={found.windingDown} isAdmin={isAdmin} />
+          <WindingDown config={found.config} standing={found.windingDown} isAdmin={maySign} />
         </>
       )}
     </Page>

@@ -7,6 +7,7 @@ import { startClaimed, type RecoveryNode } from '../../testing/claims-node.fixtu
 import { describeOnBothEngines } from '../../testing/databases.js';
 import { OWN_INDEX } from '../../testing/node-under-test.js';
 import { eventually } from '../../testing/test-federation.js';
+import { InvitesService } from '../federation/invites/invites.service.js';
 import { RelayController } from '../relay/relay.controller.js';
 
 /** A departed guardian holds the old keys until they are erased, but must not use them. */
@@ -37,6 +38,13 @@ describeOnBothEngines('when a guardian has left', (databases) => {
     await leave();
     expect(await identity()).toBeNull();
     expect(await contacts()).toEqual([null]);
+  });
+
+  it('says that it creates no invites', async () => {
+    const invites = node.get(InvitesService);
+    expect(await invites.findClosure()).toBeNull();
+    await leave();
+    expect(await invites.findClosure()).toBe('not-guardian');
   });
 
   it('stops checking the identities of claims', async () => {

@@ -30,6 +30,11 @@ const COLORS: Readonly<Record<InviteView['status'], string>> = {
   revoked: 'red',
 };
 
+const CLOSED = {
+  'not-guardian': { title: 'invites.notGuardian', text: 'invites.notGuardianText' },
+  'winding-down': { title: 'invites.closed', text: 'invites.closedText' },
+} as const;
+
 /** An invite to show or print. Its code cannot be retrieved later. */
 function InviteSheet(props: { readonly invite: CreatedInvite; readonly onClose: () => void }): React.JSX.Element {
   const { t } = useTranslation();
@@ -126,35 +131,36 @@ function InviteRow(props: { readonly invite: InviteView; readonly mayChange: boo
 export default function InvitesPage(): React.JSX.Element {
   const { t } = useTranslation();
   const invites = useAdminQuery('invites', { everyMs: 15_000 });
-  const mayChange = useMe().data?.role === 'admin';
-  const isClosed = (useFederation().data?.windingDown?.inForceSince ?? null) !== null;
+  const closedBy = invites.data?.closedBy;
+  const mayChange = useMe().data?.role === 'admin' && closedBy !== 'not-guardian';
   const [made, setMade] = useState<CreatedInvite | null>(null);
   if (made !== null) return <InviteSheet invite={made} onClose={() => setMade(null)} />;
   const all = invites.data?.invites ?? [];
   const awaited = invites.data?.awaitedCopies ?? null;
   return (
     <Page title={t('invites.title')} text={t('invites.text')}>
-      {isClosed ? (
-        <Alert color="orange" icon={<Icon name="info" />} title={t('invites.closed')}>
-          {t('invites.closedText')}
+      {closedBy === undefined || closedBy === null ? null : (
+        <Alert color="orange" icon={<Icon name="info" />} title={t(CLOSED[closedBy].title)}>
+          {t(CLOSED[closedBy].text)}
         </Alert>
-      ) : null}
-      {awaited === null || isClosed ? null : (
+      )}
+      {awaited === null ? null : (
         <Alert color="orange" icon={<Icon name="warning" />} title={t('invites.awaited')}>
           <Text size="sm">{t('invites.awaitedText', { more: awaited.more, names: awaited.lacking.join(', ') })}</Text>
           <Link to="/share-files">{t('invites.awaitedLink')}</Link>
         </Alert>
       )}
-      {mayChange && !isClosed ? (
+      {mayChange && closedBy === null ? (
         <SectionCard title={t('invites.new')}>
           <InviteForm onMade={setMade} />
         </SectionCard>
       ) : null}
       <ErrorNotice error={invites.error} />
       {invites.isPending ? <Loading /> : null}
-      {invites.data !== undefined && all.length === 0 ? (
+      {closedBy === null && all.length === 0 ? (
         <EmptyState icon="ticket" title={t('invites.emptyTitle')} text={t('invites.emptyText')} />
-      ) : (
+      ) : null}
+      {all.length === 0 ? null : (
         <SectionCard title={t('invites.all')}>
           <ul className="admin-list">
             {all.map((invite) => (

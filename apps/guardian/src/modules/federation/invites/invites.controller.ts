@@ -21,7 +21,9 @@ export class InvitesController {
 
   @Route(ADMIN_API.invites)
   async list(@Query() query: InvitesQuery): Promise<InvitesResponse> {
-    return { invites: await this.invites.list(query), awaitedCopies: await this.firstCopies.findAwaited() };
+    const closedBy = await this.invites.findClosure();
+    const awaitedCopies = closedBy === null ? await this.firstCopies.findAwaited() : null;
+    return { invites: await this.invites.list(query), closedBy, awaitedCopies };
   }
 
   /** The code appears only in this response. Convert it to upper case for a QR code. */

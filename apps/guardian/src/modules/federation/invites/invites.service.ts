@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { decodeBase64url, encodeBase64url, type Rng } from '@wardkeep/crypto/internal';
-import type { CreatedInvite, InvitesQuery, InviteView, NewInvite } from '@wardkeep/operator';
+import type { CreatedInvite, InvitesQuery, InvitesResponse, InviteView, NewInvite } from '@wardkeep/operator';
 import {
   encodeInvite,
   type Invite,
@@ -10,6 +10,7 @@ import {
   inviteKeyOf,
   inviteLink,
   isProtocolError,
+  isWindingDown,
   type Membership,
   publicKeyText,
 } from '@wardkeep/protocol/internal';
@@ -65,6 +66,15 @@ export class InvitesService {
       await this.audit.record(tx, operator, 'invite.create', inviteId);
     });
     return { ...(await this.#get(inviteId)), code, link: await this.#link(membership, code) };
+  }
+
+  /** @returns Why {@link create} would fail whatever it is asked; null if it would not. */
+  async findClosure(): Promise<InvitesResponse['closedBy']> {
+    const membership = await this.federation.find();
+    if (membership === null || this.federation.isSuperseded || this.federation.findSelf(membership.current) === null)
+      return 'not-guardian';
+    const declared = (await this.winding.list()).map((row) => row.guardian_index);
+    return isWindingDown(declared, membership) ? 'winding-down' : null;
   }
 
   /** @returns A page of invites, newest first. */
