@@ -21,6 +21,7 @@ import {
   untilReleasable,
 } from '../e2e/support/claims/index.js';
 import { destroy } from '../e2e/support/fire.js';
+import { MailInbox } from '../e2e/support/mail-inbox.js';
 import { describeWith } from '../support/prerequisites.js';
 import { DEAD, HEIR } from './harness/estate.js';
 import { Friend, newestCopy, SETUP_CODE, type Village } from './harness/friend.js';
@@ -58,6 +59,7 @@ describeWith(['rclone'], 'when every node of a 3-of-4 federation burns, and one 
   let federation: RunningFederation;
   let village: Village;
   let s3: S3StandIn;
+  let inbox: MailInbox | undefined;
   let webdav: StorageServer;
   let time: SharedTime;
   let owner: Awaited<ReturnType<typeof enrolPerson>>;
@@ -148,7 +150,7 @@ describeWith(['rclone'], 'when every node of a 3-of-4 federation burns, and one 
     for (const friend of village?.friends ?? []) await friend.stop();
     await browser?.close();
     await federation?.close();
-    await Promise.all([s3?.stop(), webdav?.stop()]);
+    await Promise.all([s3?.stop(), webdav?.stop(), inbox?.close()]);
   }, 60_000);
 
   it(
@@ -279,6 +281,8 @@ describeWith(['rclone'], 'when every node of a 3-of-4 federation burns, and one 
         await friend.page.getByRole('button', { name: 'Delete the old files' }).tap({ timeout: JOBS_MS });
         await friend.tap('Delete them');
       }
+      inbox = await MailInbox.start();
+      await inbox.serve(ada.node);
       for (const friend of back) {
         await friend.page.goto(`${friend.adminUrl}/#/conditions`);
         await friend.sees('No problems found', CLEARING_MS);

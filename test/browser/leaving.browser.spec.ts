@@ -78,6 +78,15 @@ it('gives a guardian that has left the same instruction on every screen and at t
   await page.close();
 });
 
+it('offers her no invites', async () => {
+  const page = await open(4, '/invites');
+  await expect(page.getByText('This node cannot invite anyone')).toBeVisible();
+  expect(await page.getByRole('button', { name: 'Create invite' }).count()).toBe(0);
+  expect(await page.getByRole('link', { name: 'Invites' }).count()).toBe(0);
+  await review(page, 'leaving-invites');
+  expect(await command(4, 'invite', 'list')).toContain('cannot create or revoke invites');
+});
+
 it('has her delete her old files after that date, with the risk, before she may shut down', async () => {
   for (const node of federation.nodes) node.shiftClock(until + 2 * DAY - Date.now());
   await waitFor('the new date', async () => (await federation.at(4).get('/admin/v1/survival')).checkedAt > until);

@@ -2,6 +2,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';
 import { SharedTime } from '../e2e/support/claims/index.js';
+import { MailInbox } from '../e2e/support/mail-inbox.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import {
   addOperator,
@@ -16,6 +17,7 @@ import {
 
 let browser: Browser;
 let federation: RunningFederation;
+let inbox: MailInbox | undefined;
 const people: Person[] = [];
 const reviewer = new Reviewer();
 /** Of an admin of guardian 1, whose node is sealed. */
@@ -54,6 +56,7 @@ beforeAll(async () => {
 afterAll(async () => {
   await browser?.close();
   await federation?.close();
+  await inbox?.close();
 }, 30_000);
 
 describe("when a node's root key is split into unseal keys", () => {
@@ -155,6 +158,9 @@ describe('when a node with a key file is sealed', () => {
     const node = federation.at(2);
     const other = await signIn(await newPerson(), node, '/conditions');
     for (const each of federation.nodes) await each.get('/admin/v1/federation');
+    inbox = await MailInbox.start();
+    await inbox.serve(node);
+    await other.reload();
     await expect(other.getByText('No problems found')).toBeVisible();
     await reviewer.look(other, 'conditions-none');
     await federation.at(3).post('/admin/v1/seal', {});

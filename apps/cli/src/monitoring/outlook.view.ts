@@ -1,4 +1,4 @@
-import type { Outlook, RestoreStepId } from '@wardkeep/operator';
+import type { Outlook, RestoreStepId, Shortfall } from '@wardkeep/operator';
 import { formatTime } from '../terminal/time.js';
 
 const STEPS: Readonly<Record<RestoreStepId, string>> = {
@@ -12,6 +12,13 @@ const STEPS: Readonly<Record<RestoreStepId, string>> = {
   copy: 'Make new copies',
 };
 
+const SHORTFALLS: Readonly<Record<Shortfall, string>> = {
+  'no-mail':
+    'No guardian that responds can send email, so no owner is warned of a claim by email. Set it up in the admin app.',
+  'no-first-copies': 'New owners cannot enrol until more guardians have set up their copies.',
+  'nothing-copied': 'Too few guardians report a copy that holds any backup, so a fire could destroy them all.',
+};
+
 function answerOf({ isPossible, isFrozen, notBefore, coversAllBackups }: Outlook['recovery']): string {
   if (!isPossible) return isFrozen ? 'paused for a reshare' : 'NOT POSSIBLE today';
   const when =
@@ -21,12 +28,13 @@ function answerOf({ isPossible, isFrozen, notBefore, coversAllBackups }: Outlook
 
 export function outlookLines(outlook: Outlook | null): string[] {
   if (outlook === null) return [];
-  const { guardians, needed, recovery, checklist } = outlook;
+  const { guardians, needed, recovery, shortfalls, checklist } = outlook;
   const ready = guardians.filter(({ state }) => state === 'ready').length;
   const answer = `Recovery: ${answerOf(recovery)}. Guardians ready: ${String(ready)}; needed: ${String(needed)}.`;
   const steps = (checklist ?? []).map(({ id, isDone, waitingFor }) => {
     const names = waitingFor.map(({ name }) => name).join(', ');
     return `  [${isDone ? 'x' : ' '}] ${STEPS[id]}${names === '' ? '' : `. Waiting for: ${names}`}`;
   });
-  return [answer, ...(checklist === null ? [] : ['After the restore:', ...steps])];
+  const warnings = shortfalls.map((each) => `WARNING: ${SHORTFALLS[each]}`);
+  return [answer, ...warnings, ...(checklist === null ? [] : ['After the restore:', ...steps])];
 }

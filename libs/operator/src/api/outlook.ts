@@ -4,6 +4,15 @@ import { indexField, type ReadonlyView, timestampField } from '@wardkeep/protoco
 import { GUARDIAN_STATES } from '../monitoring/recovery-outlook.js';
 import { RESTORE_STEPS } from '../monitoring/restore-checklist.js';
 
+/**
+ * What leaves owners unprotected although no node has a fault.
+ * - `no-mail`: no guardian that responds has a mail server, so no owner is warned of a claim by mail.
+ * - `no-first-copies`: too few guardians have had a copy for new owners to enrol.
+ * - `nothing-copied`: this node holds backups, and none of them is known to survive the loss of every node.
+ */
+export const SHORTFALLS = ['no-mail', 'no-first-copies', 'nothing-copied'] as const;
+export type Shortfall = (typeof SHORTFALLS)[number];
+
 const outlook = z.object({
   /** The current guardians. Untrusted: a guardian writes its own contact. */
   guardians: z.array(
@@ -21,6 +30,8 @@ const outlook = z.object({
     /** Whether enough of the ready guardians are known to hold every backup. */
     coversAllBackups: z.boolean(),
   }),
+  /** What leaves owners unprotected although no node has a fault. Unlike a health condition, it raises no alert. */
+  shortfalls: z.array(z.enum(SHORTFALLS)),
   /** The steps after a restore, in order. Null while none remains. */
   checklist: z
     .array(

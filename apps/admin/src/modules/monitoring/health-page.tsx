@@ -20,6 +20,7 @@ import { UndeletedNotice } from '../survival/trash-notice.js';
 import { ProblemCard, ProblemLine } from './problem-card.js';
 import { isOnChecklist, listProblems, type Problem } from './problems.js';
 import { RecoveryAnswer } from './recovery-answer.js';
+import { ShortfallNotices } from './shortfall-notices.js';
 import { UsageCards, UsageSummary } from './usage-cards.js';
 
 /** Folded, unless the page was opened at the section's own path. */
@@ -122,6 +123,7 @@ export default function HealthPage(): React.JSX.Element {
         <RestoreChecklist status={status} outlook={outlook} steps={steps} />
       )}
       <Problems problems={problems.filter(({ kind }) => kind !== 'old-share-files' && kind !== 'newer-share-files')} />
+      {outlook === null || answer.isError ? null : <ShortfallNotices shortfalls={outlook.shortfalls} />}
       <CopiesOutlook survival={survival.data} />
       {queries.some(({ isPending }) => isPending) ? <Loading /> : null}
       {isOut ? null : (

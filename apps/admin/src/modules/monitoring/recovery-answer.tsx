@@ -7,7 +7,7 @@ import { useTranslation } from 'react-i18next';
 export function RecoveryAnswer(props: { readonly outlook: Outlook; readonly isFine: boolean }): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
-  const { guardians, needed, recovery } = props.outlook;
+  const { guardians, needed, recovery, shortfalls } = props.outlook;
   const { isPossible, isFrozen, notBefore, coversAllBackups } = recovery;
   const ready = guardians.filter(({ state }) => state === 'ready').length;
   const count = t('outlook.ready', { ready, all: guardians.length, needed });
@@ -25,7 +25,7 @@ export function RecoveryAnswer(props: { readonly outlook: Outlook; readonly isFi
   }
   const today = t(coversAllBackups ? 'outlook.yes' : 'outlook.some');
   const answer = notBefore === null ? today : t('outlook.later', { time: format.time(notBefore) });
-  const isGreen = props.isFine && coversAllBackups;
+  const isGreen = props.isFine && coversAllBackups && shortfalls.length === 0;
   return (
     <Alert
       color={isGreen ? 'ward' : coversAllBackups ? 'gray' : 'yellow'}

@@ -11,6 +11,7 @@ import { ReshareRecordService } from '../../reshare/state/reshare-record.service
 import { findServedMembership } from '../conditions/federation-check.service.js';
 import { HoldingsBoundsService } from './holdings-bounds.service.js';
 import { RestoreChecklistService } from './restore-checklist.service.js';
+import { ShortfallsService } from './shortfalls.service.js';
 
 type Person = Pick<Outlook['guardians'][number], 'index' | 'name' | 'contact'>;
 
@@ -27,6 +28,7 @@ export class OutlookService {
     private readonly reshares: ReshareRecordService,
     private readonly holdings: HoldingsBoundsService,
     private readonly checklist: RestoreChecklistService,
+    private readonly shortfalls: ShortfallsService,
   ) {}
 
   /** Probes every peer first. */
@@ -49,6 +51,7 @@ export class OutlookService {
         holdings: await this.holdings.list(membership),
         now: this.clock.now(),
       }),
+      shortfalls: await this.shortfalls.list(membership, guardians),
       checklist: steps?.map((step) => ({ ...step, waitingFor: peopleOf(step.waitingFor) })) ?? null,
     };
   }
