@@ -126,8 +126,11 @@ describeWith(['rclone'], 'when friends start nodes on empty folders and use only
       await chen.choose('Found a federation');
       await ada.addCardOf(chen);
       await ada.field('Federation name').fill('Valley');
+      await ada.tap('Back');
+      await ada.sees('What you entered is not saved');
       await ada.tap('Propose to all 3 guardians');
       await ada.sees('Proposal: Valley');
+      expect(await ada.page.getByText('What you entered is not saved').count()).toBe(0);
       await ben.restart();
       for (const friend of [ben, chen]) {
         await friend.sees('All 3 nodes can reach each other');

@@ -6,6 +6,7 @@ import { ErrorNotice, Icon } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useAction } from '../../api/use-action.js';
 import { validateWith } from '../../api/validate.js';
+import { useSaveOnLeave } from '../../shell/step-forms.js';
 import { draftOf, type TermsDraft, termsFaults, TermsFields, termsOf } from './terms-fields.js';
 import { ThresholdFields } from './threshold-fields.js';
 import { sizeOf, thresholdsOf, type ThresholdsDraft } from './thresholds.js';
@@ -41,6 +42,8 @@ export function ProposeForm(props: { readonly cards: readonly string[] }): React
     validate: (draft) => termsFaults(validate(requestOf(draft))),
   });
   const propose = useAction('propose', { refetch: ['proposals', 'card'], done: t('propose.done') });
+  // Only its own button makes a proposal.
+  useSaveOnLeave(() => Promise.resolve(!form.isDirty()));
   const thresholds = thresholdsOf(form.values, usual);
   if (guardians < FederationSize.MINIMUM) {
     return (

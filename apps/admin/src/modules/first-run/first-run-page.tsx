@@ -1,12 +1,14 @@
 import { Alert, Anchor, Button, Stack, Text } from '@mantine/core';
+import { useMutation } from '@tanstack/react-query';
 import type { CardResponse, FirstRunStep } from '@wardkeep/operator';
 import { ErrorNotice, Hint, Icon, Page, SectionCard } from '@wardkeep/ui';
-import { useEffect } from 'react';
+import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Navigate } from 'react-router';
 import { useAdminQuery, useCard, useFederation, useIsFirstRun } from '../../api/queries.js';
 import { useAction } from '../../api/use-action.js';
 import { Loading } from '../../shell/loading.js';
+import { saveAll, type SaveTyped, StepForms } from '../../shell/step-forms.js';
 import { SparePasskey } from '../auth/spare-passkey.js';
 import { AddressCheck } from '../federation/address-check.js';
 import { Ceremony, EVERY_MS, OwnCard, Preparing } from '../federation/founding-page.js';
@@ -119,7 +121,14 @@ function StepPage({
 }: Omit<StepProps, 'go'> & { readonly step: FirstRunStep }): React.JSX.Element {
   const { t } = useTranslation();
   const move = useAction('setFirstRun', { refetch: ['firstRun'] });
-  const go: StepProps['go'] = (to) => move.mutate({ body: { step: to } });
+  const [forms] = useState(() => new Set<SaveTyped>());
+  const leave = useMutation({
+    mutationFn: (_: FirstRunStep | null) => saveAll(forms),
+    onSuccess: (isSaved, to) => {
+      if (isSaved) move.mutate({ body: { step: to } });
+    },
+  });
+  const go: StepProps['go'] = (to) => leave.mutate(to);
   const { number, Content, back, next } = STEPS[step];
   useEffect(() => {
     window.scrollTo(0, 0);
@@ -131,10 +140,23 @@ function StepPage({
       step={[number, STEPS['share-file'].number]}
     >
       {step === 'node' ? <SparePasskey /> : null}
-      <Content card={card} go={go} onRestore={onRestore} />
-      <ErrorNotice error={move.error} />
+      <StepForms value={forms}>
+        {/* Once a form is submitted, it reports its own result. */}
+        <div style={{ display: 'contents' }} onSubmit={() => leave.reset()}>
+          <Content card={card} go={go} onRestore={onRestore} />
+        </div>
+      </StepForms>
+      <ErrorNotice error={leave.error ?? move.error} />
+      {leave.data === false ? (
+        <Alert color="orange" icon={<Icon name="warning" />} title={t('firstRun.unsaved')} role="alert">
+          <Text size="sm">{t('firstRun.unsavedText')}</Text>
+          <Button mt="xs" variant="default" onClick={() => move.mutate({ body: { step: leave.variables } })}>
+            {t('firstRun.discard')}
+          </Button>
+        </Alert>
+      ) : null}
       {next === undefined ? null : (
-        <Button loading={move.isPending} onClick={() => go(next)}>
+        <Button loading={leave.isPending || move.isPending} onClick={() => go(next)}>
           {t('firstRun.continue')}
         </Button>
       )}

@@ -5,22 +5,25 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useAdminQuery, useMe } from '../../api/queries.js';
 import { useAction } from '../../api/use-action.js';
+import { hasSucceeded, useSaveOnLeave } from '../../shell/step-forms.js';
 import { MailSetup } from './mail-setup.js';
 import { NtfyForm } from './ntfy-form.js';
 
 function OwnAddress(): React.JSX.Element {
   const { t } = useTranslation();
-  const [address, setAddress] = useState(useMe().data?.mail ?? '');
+  const stored = useMe().data?.mail ?? '';
+  const [address, setAddress] = useState(stored);
   const [isWrong, setWrong] = useState(false);
   const save = useAction('setOwnMail', { refetch: ['me', 'operators'], done: t('mail.saved') });
-  const submit = (): void => {
+  const submit = async (): Promise<boolean> => {
     const parsed = ownMailRequest.safeParse({ address: address.trim() });
     setWrong(!parsed.success);
-    if (parsed.success) save.mutate({ body: parsed.data });
+    return parsed.success && hasSucceeded(save.mutateAsync({ body: parsed.data }));
   };
+  useSaveOnLeave(async () => address.trim() === stored || submit());
   return (
     <SectionCard title={t('ownMail.title')}>
-      <Form noValidate onSubmit={submit}>
+      <Form noValidate onSubmit={() => void submit()}>
         <Stack>
           <TextInput
             {...AS_TYPED}
@@ -62,7 +65,7 @@ export function AlertsSetup(): React.JSX.Element {
           </div>
         </SectionCard>
       )}
-      {hasServer ? <OwnAddress /> : null}
+      {hasServer || isOpen ? <OwnAddress /> : null}
     </Stack>
   );
 }

@@ -17,6 +17,7 @@ import { useAction } from '../../api/use-action.js';
 import { validateWith } from '../../api/validate.js';
 import { Loading } from '../../shell/loading.js';
 import { NumberField } from '../../shell/number-field.js';
+import { hasSucceeded, useSaveOnLeave } from '../../shell/step-forms.js';
 import { findProvider, MAIL_PROVIDERS, SUBMISSION } from './mail-providers.js';
 
 interface Draft {
@@ -124,6 +125,11 @@ function MailForm({ mail }: { readonly mail: MailResponse }): React.JSX.Element 
       ),
   });
   const save = useAction('setMail', { refetch: ['mail'], done: t('mail.saved') });
+  useSaveOnLeave(
+    async () =>
+      !form.isDirty() ||
+      (!form.validate().hasErrors && hasSucceeded(save.mutateAsync({ body: requestOf(form.values) }))),
+  );
   const provider = findProvider(form.values.host);
   const choose = (host: string): void => form.setValues({ host, ...SUBMISSION });
   return (

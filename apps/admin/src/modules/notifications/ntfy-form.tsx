@@ -8,6 +8,7 @@ import { useTranslation } from 'react-i18next';
 import { useAdminQuery } from '../../api/queries.js';
 import { useAction } from '../../api/use-action.js';
 import { Loading } from '../../shell/loading.js';
+import { hasSucceeded, useSaveOnLeave } from '../../shell/step-forms.js';
 import { Failure } from './failure.js';
 
 /** 32 characters that are hard to confuse, because a topic may be typed on a phone. */
@@ -63,16 +64,19 @@ function TopicForm({ settings }: Pick<NtfyResponse, 'settings'>): React.JSX.Elem
   const form = useForm({
     initialValues: { url: settings?.url ?? suggested, token: '' },
     validate: {
-      url: (url) => (isValid({ url }) ? null : t('ntfy.badUrl')),
-      token: (token) => (isValid({ url: suggested, token }) ? null : t('ntfy.badToken')),
+      url: (typed) => (isValid({ url: typed }) ? null : t('ntfy.badUrl')),
+      token: (typed) => (isValid({ url: suggested, token: typed }) ? null : t('ntfy.badToken')),
     },
   });
   const [chosen, setChosen] = useState(settings?.language);
   const language = (chosen ?? i18n.language) as Language;
   const save = useAction('setNtfy', { refetch: ['ntfy'], done: t('mail.saved') });
-  const submit = form.onSubmit(({ url, token }) =>
-    save.mutate({ body: { settings: { url, language, ...(token === '' ? {} : { token }) } } }),
-  );
+  const { url, token } = form.values;
+  const request = { body: { settings: { url, language, ...(token === '' ? {} : { token }) } } };
+  const submit = form.onSubmit(() => save.mutate(request));
+  // The suggested topic alone turns nothing on.
+  const isChanged = form.isDirty() || (settings !== null && chosen !== settings.language);
+  useSaveOnLeave(async () => !isChanged || (!form.validate().hasErrors && hasSucceeded(save.mutateAsync(request))));
   return (
     <form noValidate onSubmit={submit}>
       <Stack>
