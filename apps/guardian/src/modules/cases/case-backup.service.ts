@@ -9,7 +9,7 @@ import type { BackupSnapshot, ClaimSnapshot } from '../claims/status/claim-snaps
 import { findUnsignedOverride } from '../claims/voting/own-overrides.js';
 import { FederationService } from '../membership/federation.service.js';
 import { GuessCounterService } from '../release/attempts/guess-counter.service.js';
-import { CaseGateService } from './case-gate.service.js';
+import { ReleaseAnswerService } from '../release/release-answer.service.js';
 import { CaseOverridesService } from './case-overrides.service.js';
 import { pageOfCase } from './case-page.js';
 import { contactOf } from './identity-view.js';
@@ -30,7 +30,7 @@ export class CaseBackupService {
     private readonly wills: CaseWillService,
     private readonly overrides: CaseOverridesService,
     private readonly dates: ReleaseDatesService,
-    private readonly gate: CaseGateService,
+    private readonly answers: ReleaseAnswerService,
   ) {}
 
   async describeAll(
@@ -74,7 +74,7 @@ export class CaseBackupService {
     const held = await this.parts.find(this.db, manifestId, on, membership.current.epoch);
     // Correct guesses do not count against the limit, here or in an unlock. Failures on other claimable versions do.
     const spent = counter.last - counter.successes + counter.elsewhere;
-    const refusal = (await this.gate.findRefusal(snapshot, backup)) ?? (held === null ? 'PARTS_NOT_HELD' : null);
+    const refusal = (await this.answers.findRefusal(snapshot, backup)) ?? (held === null ? 'PARTS_NOT_HELD' : null);
     const isVetoed = state.status === 'vetoed' || refusal === 'CLAIM_VETOED';
     return {
       manifestId,

@@ -19,7 +19,7 @@ import { inheritanceFactsOf, laterChecksOf } from '../inheritance/inheritance-fa
 import { InheritanceIdentityService } from '../inheritance/inheritance-identity.service.js';
 import { GuessCounterService } from '../release/attempts/guess-counter.service.js';
 import { acceptedOf } from '../statements/accepted-statements.js';
-import { CaseGateService } from './case-gate.service.js';
+import { ReleaseAnswerService } from '../release/release-answer.service.js';
 import { CaseOverridesService } from './case-overrides.service.js';
 import { CaseRecordsService } from './case-records.service.js';
 import { decisionOf, shownStatusOf } from './decision-views.js';
@@ -40,7 +40,7 @@ export class CaseProgressService {
     private readonly overrides: CaseOverridesService,
     private readonly people: InheritanceIdentityService,
     private readonly dates: ReleaseDatesService,
-    private readonly gate: CaseGateService,
+    private readonly answers: ReleaseAnswerService,
   ) {}
 
   /** @param self - This guardian's index, unless it has left the federation. */
@@ -78,7 +78,7 @@ export class CaseProgressService {
   private async backupFactsOf(backup: BackupSnapshot, snapshot: ClaimSnapshot): Promise<BackupFacts> {
     const { row, state, terms } = backup;
     const versions = snapshot.backups.filter((other) => other.row.backup_id === row.backup_id);
-    const refusal = await this.gate.findRefusal(snapshot, backup);
+    const refusal = await this.answers.findRefusal(snapshot, backup);
     return {
       backupId: row.backup_id,
       state: this.federationStateOf(backup, snapshot, refusal),
@@ -110,7 +110,7 @@ export class CaseProgressService {
     const facts = {
       backupId,
       state: willStateOf(will, status),
-      refusal: status === 'expired' ? 'CLAIM_EXPIRED' : await this.gate.findWillObstacle(snapshot, will),
+      refusal: status === 'expired' ? 'CLAIM_EXPIRED' : await this.answers.findWillObstacle(snapshot, will),
       heldSince,
       terms: null,
       overriders: overridersOf(will, snapshot),

@@ -6,7 +6,7 @@ import { PlanService } from '../backups/policies/plan.service.js';
 import { type ClaimSnapshot, findApproval, type WillSnapshot } from '../claims/status/claim-snapshot.js';
 import { findUnsignedOverride } from '../claims/voting/own-overrides.js';
 import { FederationService } from '../membership/federation.service.js';
-import { CaseGateService } from './case-gate.service.js';
+import { ReleaseAnswerService } from '../release/release-answer.service.js';
 import { contactOf, identityView } from './identity-view.js';
 
 const MATCHABLE: readonly CaseWill['status'][] = ['needs-backup', 'needs-meeting', 'vetoed', 'deleted'];
@@ -18,7 +18,7 @@ export class CaseWillService {
     private readonly clock: Clock,
     private readonly federation: FederationService,
     private readonly plans: PlanService,
-    private readonly gate: CaseGateService,
+    private readonly answers: ReleaseAnswerService,
   ) {}
 
   /** Empty before q approvals: anyone can open a claim, and a plan names other people. */
@@ -40,7 +40,7 @@ export class CaseWillService {
     const status = willStatusOf(state, will, now);
     const isUnmatched = self !== undefined && findApproval(snapshot, self) !== undefined && !matchedBy.includes(self);
     const guardians = membership.chain.flatMap(({ config }) => config.guardians);
-    const refusal = await this.gate.findWillObstacle(snapshot, will);
+    const refusal = await this.answers.findWillObstacle(snapshot, will);
     return {
       ...{ backupId, backupVersion, enrolledAt, deletedAt, readyAt, overriddenAt, status },
       ...(status === 'vetoed' && will.isDisputed && { isDisputed: true }),

@@ -9,7 +9,6 @@ import { ReleaseModule } from '../release/release.module.js';
 import { AssignmentsController } from './assignments.controller.js';
 import { AssignmentsService } from './assignments.service.js';
 import { CaseBackupService } from './case-backup.service.js';
-import { CaseGateService } from './case-gate.service.js';
 import { CaseNoteRepository } from './case-note.repository.js';
 import { CaseNotesController } from './case-notes.controller.js';
 import { CaseNotesService } from './case-notes.service.js';
@@ -54,7 +53,6 @@ import { ReleaseDatesService } from './release-dates.service.js';
   providers: [
     AssignmentsService,
     CaseBackupService,
-    CaseGateService,
     CaseNoteRepository,
     CaseNotesService,
     CaseOverridesService,

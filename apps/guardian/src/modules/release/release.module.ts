@@ -55,6 +55,6 @@ import { UnavailableBackupsService } from './unavailable-backups.service.js';
     TicketService,
     UnlockHandler,
   ],
-  exports: [GuessCounterService, OprfService, PathCommitmentsService, UnlockService],
+  exports: [GuessCounterService, OprfService, PathCommitmentsService, ReleaseAnswerService, UnlockService],
 })
 export class ReleaseModule {}
