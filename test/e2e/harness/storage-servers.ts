@@ -98,7 +98,7 @@ export async function startWebdav(): Promise<
 
 /** Needs `rclone` and SeaweedFS's `weed`. */
 export async function startS3({ isVersioned = false } = {}): Promise<
-  StorageServer<'s3'> & { listVersions(folder: string): Promise<string[]> }
+  StorageServer<'s3'> & { readonly cert: string; listVersions(folder: string): Promise<string[]> }
 > {
   const { home, root, port, url, cert, key } = await prepare();
   const identities = [
@@ -128,6 +128,7 @@ export async function startS3({ isVersioned = false } = {}): Promise<
   if (isVersioned) await rclone(['backend', 'versioning', ':s3:copies', 'Enabled'], env);
   const login = { accessKeyId: USER, secretAccessKey: STORAGE_SECRET };
   return {
+    cert,
     stop,
     form: (folder) => ({ kind: 's3', endpoint: url, region: '', bucket: 'copies', folder, ...login }),
     ...websiteOf(':s3:copies', env),

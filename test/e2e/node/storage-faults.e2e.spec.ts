@@ -36,6 +36,10 @@ for (const kind of ['s3', 'webdav'] as const)
     it.each([
       ['STORAGE_FULL', 507, 'Other'],
       ['STORAGE_FULL', 403, 'QuotaExceeded'],
+      ['STORAGE_FULL', 403, 'storage cap exceeded'],
+      ['STORAGE_BUSY', 403, 'download bandwidth or transaction (Class B) cap exceeded'],
+      ['STORAGE_BUSY', 429, 'Other'],
+      ['STORAGE_BUSY', 503, 'SlowDown'],
       ['STORAGE_REFUSED', 403, 'Other'],
       ['STORAGE_NOT_FOUND', 404, 'NoSuchBucket'],
       ['STORAGE_FAILED', 400, 'Other'],

@@ -7,7 +7,7 @@ import { describeWith } from '../../support/prerequisites.js';
 import { agreeAll, type GuardianNode, RunningFederation, untilStage, waitFor, World } from '../harness/index.js';
 import { AMAZON_S3, BACKBLAZE_B2, CLOUDFLARE_R2, type S3StandIn, startS3StandIn } from '../harness/s3-stand-in.js';
 import { copiesOf, copyNow, setUpCopies, startS3 } from '../harness/storage-servers.js';
-import { startEndedGrant, startLimitedWebdav } from '../harness/storage-stand-ins.js';
+import { startLimitedWebdav, startRefusingProvider } from '../harness/storage-stand-ins.js';
 import { wardkeepText } from '../support/wardkeep.js';
 
 jest.setTimeout(300_000);
@@ -92,13 +92,24 @@ describeWith(['rclone'], 'a node with the storage of a provider', () => {
     expect((await survivalOf(node)).trash.isSeen).toBe(false);
   });
 
+  const refusing = (reason: string, message: string) => ({ refusal: { code: 403, reason, message } });
+
   it.each([
-    ['drive', 'STORAGE_GRANT_EXPIRED', true],
-    ['dropbox', 'STORAGE_GRANT_EXPIRED', true],
-    ['dropbox', 'STORAGE_FAILED', false],
-  ])('with a %s remote throws %s if the provider answers: %s', async (remote, code, isAnswering) => {
-    const { server, node } = await start(startEndedGrant());
-    server.isAnswering = isAnswering;
+    ['drive', 'STORAGE_GRANT_EXPIRED', 'an ended grant', { renewal: 400 }],
+    ['drive', 'STORAGE_GRANT_EXPIRED', 'a revoked token', {}],
+    ['dropbox', 'STORAGE_GRANT_EXPIRED', 'an ended grant', { renewal: 400 }],
+    ['dropbox', 'STORAGE_BUSY', 'an outage', { renewal: 503 }],
+    [
+      'drive',
+      'STORAGE_BUSY',
+      'a rate limit',
+      refusing('rateLimitExceeded', "Quota exceeded for quota metric 'Queries'"),
+    ],
+    ['drive', 'STORAGE_BUSY', 'a limit on downloads', refusing('downloadQuotaExceeded', 'Quota exceeded')],
+    ['drive', 'STORAGE_FULL', 'a full account', refusing('storageQuotaExceeded', 'Storage quota has been exceeded')],
+  ])('with a %s remote throws %s for %s', async (remote, code, _, habits) => {
+    const { server, node } = await start(startRefusingProvider());
+    Object.assign(server, habits);
     const [file, { PATH }] = [join(node.folder, 'node.json'), process.env];
     process.env.PATH = server.path;
     try {

@@ -87,6 +87,7 @@ export class Copies {
     const { storage } = this.#kept.get(name)!;
     for (const file of storage.copies) this.wiped.add(file);
     storage.files.clear();
+    this.full.delete(name);
   }
 
   /** She has her sheet and her storage again, and tests them if there is a copy to test them with. */

@@ -25,7 +25,7 @@ export const COPY_CONDITIONS = {
     raiseAfterMinutes: 30,
     clearAfterMinutes: 0,
   },
-  /** A listing or a drill found a copy missing or changed that the node did not delete. It stays, even after new copies, until an admin acknowledges it or changes the storage. */
+  /** A listing or a drill found a copy missing or changed that the node did not delete. It stays, even after new copies, until the copy is listed again, or an admin acknowledges it or changes the storage. */
   'copies-vanished': {
     severity: 'warning',
     scope: 'node',

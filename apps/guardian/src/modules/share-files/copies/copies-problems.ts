@@ -9,6 +9,8 @@ export const copiesProblem = defineProblems({
   STORAGE_REFUSED: 409,
   /** The storage has no such bucket or path. */
   STORAGE_NOT_FOUND: 409,
+  /** The storage limits the node's requests or downloads, or is out of service for now. */
+  STORAGE_BUSY: 409,
   /** The storage has no room for another copy. */
   STORAGE_FULL: 409,
   /** The storage, or a web server in front of it, limits the size of one file, and the copy is larger. */

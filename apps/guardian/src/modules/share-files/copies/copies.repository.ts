@@ -68,6 +68,8 @@ const CopiesState = z.object({
   deleting: z.array(z.string()).default([]),
   /** Copies that the storage has lost or changed since an admin last acknowledged that. */
   vanished: z.object({ count: z.int(), at: z.int() }).nullable().default(null),
+  /** Copies that listings lack or show with another size. `isReported`: it is one of those that `vanished` counts. */
+  missing: z.array(z.object({ copy: Copy, isReported: z.boolean() })).default([]),
   doubts: z.array(z.object({ reason: z.enum(COPY_DOUBTS), at: z.int() })).default([]),
   /** Matters only for a local folder. Any other storage keeps the default. */
   building: z.enum(COPY_BUILDINGS).default('assumed'),

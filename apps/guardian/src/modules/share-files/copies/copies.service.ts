@@ -26,7 +26,7 @@ import { CopyInventoryService } from './copy-inventory.service.js';
 import { DestinationService, isLocal, viewOf } from './destination.service.js';
 import { findRclone } from './rclone.js';
 import { type Destination, StorageClient } from './storage.client.js';
-import { gather, type Storage, within } from './storage.js';
+import { type Storage, within } from './storage.js';
 
 /** Below the time limit of a request. */
 const REQUEST_MS = 45_000;
@@ -144,20 +144,19 @@ export class CopiesService {
    */
   async fetchHead(operator: OperatorCaller): Promise<CopyHeadResponse> {
     const { copies, revision } = await this.copies.getState();
-    if (copies[0] === undefined) throw copiesProblem('COPIES_NOT_SET_UP', 'this node has no copy in storage');
-    const { name, bytes } = copies[0];
-    const size = Math.min(bytes, SHARE_FILE_START_BYTES);
-    const destination = await this.#getDestination();
-    try {
-      const head = await this.#use(destination, (storage, signal) => gather(storage.read(name, signal, size), size));
-      if (head.length < size) throw copiesProblem('STORAGE_ALTERED', `the storage no longer has all of ${name}`);
-      return { name, head: encodeBase64url(head) };
-    } catch (error) {
+    const [copy] = copies;
+    if (copy === undefined) throw copiesProblem('COPIES_NOT_SET_UP', 'this node has no copy in storage');
+    const size = Math.min(copy.bytes, SHARE_FILE_START_BYTES);
+    const head = await this.#use(await this.#getDestination(), (storage, signal) =>
+      this.files.readStart({ storage, revision, signal }, copy, size),
+    ).catch(async (error: unknown) => {
       const code = COPY_PROBLEMS.find((each) => each === codeOf(error));
-      if (code === 'STORAGE_ALTERED' || code === 'STORAGE_NOT_FOUND') await this.evidence.recordBadCopy(operator, name);
-      else if (code !== undefined) await this.evidence.recordProblem(revision, code);
+      if (code !== undefined) await this.evidence.recordProblem(revision, code);
       throw error;
-    }
+    });
+    if (head !== null) return { name: copy.name, head: encodeBase64url(head) };
+    await this.evidence.recordBadCopy(operator, copy.name, 'missing');
+    throw copiesProblem('STORAGE_ALTERED', `the storage no longer has all of ${copy.name}`);
   }
 
   #use<T>(destination: Destination, work: (storage: Storage, signal: AbortSignal) => Promise<T>): Promise<T> {

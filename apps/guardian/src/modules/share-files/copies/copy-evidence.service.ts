@@ -8,7 +8,7 @@ import { copiesProblem } from './copies-problems.js';
 import { CopiesRepository, saveSheet } from './copies.repository.js';
 import { CopiesWorker } from './copies.worker.js';
 import { DestinationService, isLocal } from './destination.service.js';
-import { withDoubt, withoutLost } from './evidence.js';
+import { withDoubt, withMissing, withoutLost } from './evidence.js';
 
 /** Records what a drill shows about the stored copies, and what only their guardian knows. */
 @Injectable()
@@ -46,7 +46,7 @@ export class CopyEvidenceService {
   async recordFailedDrill(operator: OperatorCaller, failure: FailedDrillRequest): Promise<void> {
     const { recipient } = await this.copies.getSheet();
     if (failure.reason === 'unopened' && failure.recipient === recipient)
-      return this.recordBadCopy(operator, failure.name);
+      return this.recordBadCopy(operator, failure.name, 'unopened');
     const reason = failure.reason === 'unopened' ? 'wrong-sheet' : failure.reason;
     await this.db.write((tx) => this.#doubt(tx, operator, reason));
   }
@@ -54,12 +54,15 @@ export class CopyEvidenceService {
   /**
    * A copy was missing, short or altered in a drill, which casts doubt on the others. The node sends a new one to try.
    * A copy that stopped counting during the drill shows nothing.
+   *
+   * @param fault - A copy that the sheet did not open never counts again, although listings show it.
    */
-  async recordBadCopy(operator: OperatorCaller, name: string): Promise<void> {
+  async recordBadCopy(operator: OperatorCaller, name: string, fault: 'missing' | 'unopened'): Promise<void> {
+    const drop = fault === 'missing' ? withMissing : withoutLost;
     await this.db.write(async (tx) => {
       const { copies } = await this.copies.getState(tx);
       if (!copies.some((copy) => copy.name === name)) return;
-      await this.copies.update(tx, (state) => withoutLost(state, [name], this.clock.now()));
+      await this.copies.update(tx, (state) => drop(state, [name], this.clock.now()));
       await this.#doubt(tx, operator, 'unopened');
     });
     await this.worker.requestCopy();
@@ -94,7 +97,10 @@ export class CopyEvidenceService {
     await this.db.write(async (tx) => {
       const { vanished } = await this.copies.getState(tx);
       if (vanished?.at !== at) return;
-      await this.copies.update(tx, () => ({ vanished: null }));
+      await this.copies.update(tx, ({ missing }) => ({
+        vanished: null,
+        missing: missing.map(({ copy }) => ({ copy, isReported: false })),
+      }));
       await this.audit.record(tx, operator, 'node.vanished-copies-seen', String(vanished.count));
     });
   }

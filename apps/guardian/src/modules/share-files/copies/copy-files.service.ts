@@ -1,3 +1,4 @@
+import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Inject, Injectable } from '@nestjs/common';
 import { encodeHex, encryptAgeTo, type Rng, utf8 } from '@wardkeep/crypto/internal';
@@ -10,13 +11,14 @@ import { Keystore } from '../../../platform/keystore/keystore.js';
 import { LineageService } from '../lineage.service.js';
 import { ShareFileWriterService } from '../share-file-writer.service.js';
 import { CoverageService } from '../survival/coverage.service.js';
-import { CopiesRepository, type CopiesState, listSent, type Sheet } from './copies.repository.js';
+import { copiesProblem } from './copies-problems.js';
+import { CopiesRepository, type CopiesState, type Copy, listSent, type Sheet } from './copies.repository.js';
 import { CopyChangesService } from './copy-changes.service.js';
 import { CopyInventoryService } from './copy-inventory.service.js';
 import { encodeCopyName, parseCopyName } from './copy-name.js';
-import { listOtherFiles, withDeleting, withoutLost } from './evidence.js';
+import { listOtherFiles, withDeleting, withMissing, withReturned } from './evidence.js';
 import { withSpooled } from './spool.js';
-import { CALL_MS, holds, send, type Storage, survey, within } from './storage.js';
+import { CALL_MS, gather, holds, notReturned, send, type Storage, type Survey, survey, within } from './storage.js';
 
 /** One round of work on the storage of one revision of the settings. */
 export interface Visit {
@@ -69,21 +71,23 @@ export class CopyFilesService {
     });
   }
 
-  /** A copy that the storage does not list with its size stops counting. A hidden one stays among the files. */
+  /** A copy counts while the storage lists it with its size. A hidden one stays among the files. */
   async list(visit: Visit): Promise<CopiesState> {
     const before = await this.copies.getState();
-    const { listed, hidden, isComplete } = await survey(visit.storage, visit.signal);
+    const { listed, hidden, isComplete } = await this.#survey(visit, before);
     const sizes = new Map(listed.map(({ name, bytes }) => [name, bytes]));
     // A copy that is recorded during the listing may be missing from it.
     const lost = before.copies.filter(({ name, bytes }) => sizes.get(name) !== bytes).map(({ name }) => name);
+    const returned = before.missing.flatMap(({ copy }) => (sizes.get(copy.name) === copy.bytes ? copy.name : []));
     const guardianTag = this.#tag('guardian');
     const own = [...sizes.keys(), ...hidden].filter((name) => parseCopyName(name)?.guardianTag === guardianTag);
     return this.record(visit, (state) => {
-      const { copies, vanished } = withoutLost(state, lost, this.clock.now());
+      const { copies, missing, vanished } = withReturned(withMissing(state, lost, this.clock.now()), returned);
       // A file that is deleted during the listing may still be in it.
       const present = own.filter((name) => state.files.includes(name) || !before.files.includes(name));
       return {
         copies,
+        missing,
         vanished,
         otherFiles: listOtherFiles(sizes.keys(), own),
         files: [...new Set([...present, ...copies.map(({ name }) => name)])],
@@ -95,6 +99,19 @@ export class CopyFilesService {
         checkedAt: this.clock.now(),
       };
     });
+  }
+
+  /**
+   * Reads the start of a copy for a drill.
+   *
+   * @returns Null only if a listing confirms that the copy is missing or cut.
+   */
+  async readStart(visit: Visit, { name, bytes }: Copy, size: number): Promise<Buffer | null> {
+    const start = await gather(visit.storage.read(name, visit.signal, size), size);
+    if (start.length === size) return start;
+    const { listed } = await this.#survey(visit, await this.copies.getState());
+    if (listed.some((file) => file.name === name && file.bytes === bytes)) throw notReturned(name);
+    return null;
   }
 
   async add(visit: Visit, sheet: Sheet): Promise<void> {
@@ -127,8 +144,9 @@ export class CopyFilesService {
     const listed = await within(CALL_MS, signal, (limited) => storage.list(limited));
     for (const name of Object.values(OPENER_FILES)) {
       const path = join(this.config.openerFolder, name);
-      const isThere = listed.some((file) => file.name === name) && (await holds(storage, path, name, signal));
-      if (!isThere) await send(storage, path, name, signal);
+      const { size } = await stat(path);
+      const isListed = listed.some((file) => file.name === name && file.bytes === size);
+      if (!isListed || !(await holds(storage, path, name, signal))) await send(storage, path, name, signal);
     }
   }
 
@@ -144,8 +162,9 @@ export class CopyFilesService {
     for (const name of doomed.filter((each) => !trash.hidden.includes(each))) {
       await this.record(visit, (state) => withDeleting(state, name));
       await within(CALL_MS, visit.signal, (signal) => visit.storage.remove(name, signal));
-      await this.record(visit, ({ copies, unfinished }) => ({
+      await this.record(visit, ({ copies, missing, unfinished }) => ({
         copies: copies.filter((copy) => copy.name !== name),
+        missing: missing.filter(({ copy }) => copy.name !== name),
         unfinished: unfinished === name ? null : unfinished,
       }));
     }
@@ -170,6 +189,19 @@ export class CopyFilesService {
       await send(storage, path, name, signal);
       await storage.remove(name, signal);
     });
+  }
+
+  /**
+   * A proxy that answers with 404, or with a page of its own, looks like an emptied folder. The node therefore believes
+   * that all its files are gone only once the folder has taken the opener again, and lists that.
+   */
+  async #survey(visit: Visit, { files }: CopiesState): Promise<Survey> {
+    const first = await survey(visit.storage, visit.signal);
+    if (first.listed.length > 0 || files.length === 0) return first;
+    await this.addOpener(visit);
+    const second = await survey(visit.storage, visit.signal);
+    if (second.listed.length === 0) throw copiesProblem('STORAGE_FAILED', 'the storage lists its files only at times');
+    return second;
   }
 
   #tag(subject: string): string {

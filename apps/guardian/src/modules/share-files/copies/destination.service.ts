@@ -119,8 +119,8 @@ export class DestinationService {
     const kinds = kindsOf(change, isMoved);
     const at = this.clock.now();
     await this.copies.update(tx, (state) => ({
-      ...(isNewSheet ? { copies: [] } : {}),
-      ...(isMoved ? { copies: [], files: [], checkedAt: null, unfinished: null } : {}),
+      ...(isNewSheet ? { copies: [], missing: [] } : {}),
+      ...(isMoved ? { copies: [], missing: [], files: [], checkedAt: null, unfinished: null } : {}),
       ...(isMoved ? { otherFiles: [], vanished: null, building: isFolder ? 'unanswered' : 'assumed' } : {}),
       doubts: listDoubtsAfter(state, { sheet: isNewSheet, storage: isMoved }),
       revision: state.revision + 1,

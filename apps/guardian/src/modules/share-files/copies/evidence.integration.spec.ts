@@ -1,4 +1,5 @@
 // @tier full
+import { Readable } from 'node:stream';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import type { CopiesResponse } from '@wardkeep/operator';
 import { MEMORY_STORAGE_FORM, type MemoryStorage } from '@wardkeep/testing';
@@ -21,6 +22,7 @@ let recipient: string;
 
 const status = (): Promise<CopiesResponse> => ada.admin('GET', '/copies');
 const newest = async () => (await status()).copies[0]!.name;
+const counted = async () => (await status()).copies.map(({ name }) => name);
 const reasons = async () => (await status()).doubts!.map(({ reason }) => reason);
 const failDrill = (body: object) => ada.admin('POST', '/copies/failed-drill', body);
 const passDrill = () => ada.admin('POST', '/copies/drill', { recipient });
@@ -69,6 +71,7 @@ describe('a failed drill', () => {
     expect((await status()).copies.some((copy) => copy.name === name)).toBe(reason !== 'unopened');
     await copyNow();
     expect([await promises(), await has('copies-not-counted')]).toEqual([[false, false], true]);
+    if (reason === 'unopened') expect(await counted()).not.toContain(name);
     await passDrill();
     expect([await promises(), await has('copies-not-counted')]).toEqual([[true, true], false]);
   });
@@ -89,6 +92,14 @@ describe('a failed drill', () => {
     await pass(0.1);
     expect((await status()).problem).toBeNull();
   });
+
+  it('condemns no copy that the storage lists, but did not return', async () => {
+    const { copies, vanished } = await status();
+    jest.spyOn(storage, 'read').mockImplementationOnce(() => Readable.from([]) as never);
+    await expect(ada.admin('POST', '/copies/head')).rejects.toThrow('STORAGE_FAILED');
+    expect(await status()).toMatchObject({ copies, vanished, doubts: [], problem: { code: 'STORAGE_FAILED' } });
+    await pass(0.1);
+  });
 });
 
 describe('a listing', () => {
@@ -105,6 +116,31 @@ describe('a listing', () => {
     remove.mockRestore();
     await copyNow();
     expect((await status()).vanished).toBeNull();
+  });
+
+  it('that is empty only once changes nothing', async () => {
+    const before = await counted();
+    jest.spyOn(storage, 'list').mockResolvedValueOnce([]);
+    await pass(1);
+    expect([await counted(), (await status()).vanished]).toEqual([before, null]);
+  });
+
+  it('counts a copy again once it is back, and reports only those that are still missing', async () => {
+    const before = await counted();
+    const files = new Map(storage.files);
+    const [newer, older] = before as [string, string];
+    const putBack = (name: string) => storage.files.set(name, files.get(name)!);
+    for (const name of [newer, older]) storage.files.delete(name);
+    await pass(1);
+    expect((await status()).vanished).toMatchObject({ count: 2 });
+    putBack(newer);
+    storage.files.set(older, new Uint8Array(9));
+    await pass(1);
+    expect((await status()).vanished).toMatchObject({ count: 1 });
+    expect(await counted()).toContain(newer);
+    putBack(older);
+    await pass(1);
+    expect([(await status()).vanished, await has('copies-vanished')]).toEqual([null, false]);
   });
 
   it('reports missing and cut copies after they are replaced, until an admin has seen the latest report', async () => {

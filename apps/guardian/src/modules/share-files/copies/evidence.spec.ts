@@ -1,6 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { COPY_DOUBTS } from '@wardkeep/operator';
-import { isForeign, listDoubtsAfter } from './evidence.js';
+import type { Copy } from './copies.repository.js';
+import { isForeign, listDoubtsAfter, withReturned } from './evidence.js';
 
 describe('listDoubtsAfter', () => {
   const doubts = COPY_DOUBTS.map((reason) => ({ reason, at: 1 }));
@@ -12,6 +13,24 @@ describe('listDoubtsAfter', () => {
     [true, true, []],
   ])('keeps what a new sheet (%s) or storage (%s) does not answer', (sheet, storage, left) => {
     expect(listDoubtsAfter({ doubts }, { sheet, storage }).map(({ reason }) => reason)).toEqual(left);
+  });
+});
+
+describe('withReturned', () => {
+  const copyAt = (at: number) => ({ name: String(at), at }) as Copy;
+  const state = {
+    copies: [copyAt(4), copyAt(2)],
+    missing: [5, 3, 1].map((at) => ({ copy: copyAt(at), isReported: at > 1 })),
+    vanished: { count: 2, at: 9 },
+  };
+
+  it('puts each copy in its place by age, and ends the report', () => {
+    const copies = [5, 4, 3, 2, 1].map(copyAt);
+    expect(withReturned(state, ['1', '3', '5'])).toEqual({ copies, missing: [], vanished: null });
+  });
+
+  it('does not take a copy of an acknowledged report out of a later one', () => {
+    expect(withReturned(state, ['1', '3']).vanished).toEqual({ count: 1, at: 9 });
   });
 });
 

@@ -5,6 +5,8 @@ import type { CopiesState } from './copies.repository.js';
 import { parseCopyName } from './copy-name.js';
 
 const MAX_OTHER_FILES = 100;
+/** Several times the number of copies that a node keeps. */
+const MAX_MISSING = 50;
 
 /** Besides a drill that passes, which answers them all. */
 const ANSWERED_BY: Readonly<Record<CopyDoubt, readonly ('sheet' | 'storage')[]>> = {
@@ -42,6 +44,30 @@ export function withoutLost(
   return {
     copies: copies.filter(({ name }) => !lost.includes(name)),
     vanished: count === 0 ? vanished : { count: count + (vanished?.count ?? 0), at },
+  };
+}
+
+type Holdings = Pick<CopiesState, 'copies' | 'missing' | 'vanished'>;
+
+/** As {@link withoutLost}, for copies that a listing lacks. It remembers them, because the listing may be wrong. */
+export function withMissing(state: CopiesState, names: readonly string[], at: number): Holdings {
+  const missed = state.copies.filter(({ name }) => names.includes(name) && !state.deleting.includes(name));
+  const missing = [...missed.map((copy) => ({ copy, isReported: true })), ...state.missing].slice(0, MAX_MISSING);
+  return { ...withoutLost(state, names, at), missing };
+}
+
+/** Counts the missing copies that a listing shows again, and takes them out of the report. */
+export function withReturned({ copies, missing, vanished }: Holdings, names: readonly string[]): Holdings {
+  const returned = missing.filter(({ copy }) => names.includes(copy.name));
+  const count = (vanished?.count ?? 0) - returned.filter(({ isReported }) => isReported).length;
+  return {
+    // The present order stays, because the clock may have been set back between two copies.
+    copies: returned.reduce((all, { copy }) => {
+      const place = all.findLastIndex(({ at }) => at >= copy.at) + 1;
+      return all.toSpliced(place, 0, copy);
+    }, copies),
+    missing: missing.filter((each) => !returned.includes(each)),
+    vanished: vanished !== null && count > 0 ? { ...vanished, count } : null,
   };
 }
 

@@ -36,12 +36,18 @@ const FAULTS: readonly (readonly [CopyProblem, string, RegExp])[] = [
   [
     'STORAGE_GRANT_EXPIRED',
     'needs a new sign-in',
-    /invalid_grant|(deleted|disabled)_client|(expired|invalid)_access_token|no refresh token/,
+    /invalid_grant|(deleted|disabled)_client|(expired|invalid)_access_token|no refresh token|googleapi: Error 401/,
   ],
   [
     'STORAGE_FILE_TOO_LARGE',
     'limits the size of a file',
     /(entity|payload|content|file) ?too ?large|(status ?code|): 413\b/i,
+  ],
+  // Drive and Backblaze also call their limits on requests and downloads a quota or a cap, so this precedes STORAGE_FULL.
+  [
+    'STORAGE_BUSY',
+    'is busy or limits requests',
+    /(rate|daily) ?limit ?exceeded|quota metric|download_?(quota|cap)|transaction[ _](\(class .\) )?cap|too[ _]?many[ _]?(requests|write)|(status ?code:?|error|:) (429|50[234])\b/i,
   ],
   [
     'STORAGE_FULL',

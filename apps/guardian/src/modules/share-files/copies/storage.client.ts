@@ -85,9 +85,10 @@ class RcloneStorage implements Storage {
     await flush(this.destination.path);
   }
 
+  /** Given the file's own path, rclone 1.60 takes a refusal for an empty folder, prints nothing and succeeds. */
   read(name: string, signal: AbortSignal, bytes?: number): AsyncIterable<Uint8Array> {
-    const flags = bytes === undefined ? [] : [`--count=${bytes}`];
-    return this.#stream({ command: 'cat', flags, paths: [this.#pathOf(name)] }, signal);
+    const flags = ['--files-from-raw=-', '--no-traverse', ...(bytes === undefined ? [] : [`--count=${bytes}`])];
+    return this.#stream({ command: 'cat', flags, paths: [rootOf(this.destination)], input: name }, signal);
   }
 
   /** Versions go first, because S3 answers a deletion by name with a marker, which rclone cannot delete. */

@@ -20,10 +20,14 @@ export interface StoredVersions {
 export interface Storage {
   /** Explains why a file that was uploaded is not listed. */
   readonly hasBucketInEndpoint?: boolean;
-  /** Empty if the folder does not exist yet. */
+  /** Empty if the folder does not exist yet, but also if a proxy answers with 404 or with a page of its own. */
   list(signal: AbortSignal): Promise<StoredFile[]>;
   upload(path: string, name: string, signal: AbortSignal): Promise<void>;
-  /** @param bytes - Reads only this many from the start. */
+  /**
+   * Yields nothing after a 404, which only a listing can tell from a missing file.
+   *
+   * @param bytes - Reads only this many from the start.
+   */
   read(name: string, signal: AbortSignal, bytes?: number): AsyncIterable<Uint8Array>;
   /** Deletes a file with its versions, or else at least hides it. Only {@link survey} shows which. */
   remove(name: string, signal: AbortSignal): Promise<void>;
@@ -57,7 +61,7 @@ export async function within<T>(
   }
 }
 
-interface Survey {
+export interface Survey {
   readonly listed: readonly StoredFile[];
   /** Names of the files that were deleted, but of which the storage keeps a version. */
   readonly hidden: readonly string[];
@@ -88,8 +92,8 @@ export async function gather(pieces: AsyncIterable<Uint8Array>, limit: number): 
   return Buffer.concat(gathered);
 }
 
-/** Stops early on a stream that is longer than `size`. */
-async function digestOf(pieces: AsyncIterable<Uint8Array>, size: number): Promise<string> {
+/** Stops early on a stream that is longer than `size`. Null for an empty one. */
+async function digestOf(pieces: AsyncIterable<Uint8Array>, size: number): Promise<string | null> {
   const hash = createHash('sha256');
   let read = 0;
   for await (const piece of pieces) {
@@ -97,15 +101,20 @@ async function digestOf(pieces: AsyncIterable<Uint8Array>, size: number): Promis
     read += piece.length;
     if (read > size) break;
   }
-  return hash.digest('hex');
+  return read === 0 ? null : hash.digest('hex');
 }
 
 const transferMs = (size: number): number => CALL_MS + Math.ceil(size / BYTES_PER_MS);
 
-/** Whether the storage returns exactly the bytes of a local file. */
+/** The storage contradicts itself, which shows neither that the file is intact nor that it is lost. */
+export const notReturned = (name: string): Error =>
+  copiesProblem('STORAGE_FAILED', `the storage lists ${name}, but did not return it`);
+
+/** Whether the storage returns exactly the bytes of a local file, which it has listed with that size. */
 export async function holds(storage: Storage, path: string, name: string, signal: AbortSignal): Promise<boolean> {
   const { size } = await stat(path);
   const stored = await within(transferMs(size), signal, (limited) => digestOf(storage.read(name, limited), size));
+  if (stored === null) throw notReturned(name);
   return stored === (await digestOf(createReadStream(path, { signal }), size));
 }
 
