@@ -51,4 +51,9 @@ export class MemoryStorage {
     if (this.mayDeleteVersions) for (const name of names) this.hidden.delete(name);
     return Promise.resolve();
   }
+
+  /** An upload to memory has no parts. */
+  removeParts(): Promise<void> {
+    return Promise.resolve();
+  }
 }

@@ -1,5 +1,5 @@
 // An S3 server with the habits that providers document (docs/operations/storage.md). It is a stand-in, not the provider:
-// it checks a key's id but no signature, and takes no multipart upload, which rclone begins at 200 MiB.
+// it checks a key's id but no signature, and it lists and ends multipart uploads, but takes none.
 import { createHash, randomUUID } from 'node:crypto';
 import type { IncomingMessage, OutgoingHttpHeaders } from 'node:http';
 import { buffer } from 'node:stream/consumers';
@@ -13,6 +13,8 @@ export interface S3Habits {
   knowsVersions: boolean;
   mayListVersions: boolean;
   mayDeleteVersions: boolean;
+  /** The actions of the key's policy, by Amazon's names. Without it, the key may do everything else. */
+  policy?: readonly string[];
 }
 
 const FULL_KEY = { mayListVersions: true, mayDeleteVersions: true };
@@ -27,6 +29,8 @@ export interface S3StandIn extends StorageServer<'s3'> {
   /** Every version in a folder that still has its bytes, hidden or not, the oldest first. */
   stored(folder: string): { name: string; bytes: Buffer; isHidden: boolean }[];
   put(folder: string, name: string, bytes: Buffer): void;
+  /** The paths of the multipart uploads that were begun and not ended. */
+  readonly unfinished: Set<string>;
   /** Deletes by name, as releases did that knew nothing of versions. */
   hide(folder: string, name: string): void;
 }
@@ -53,7 +57,17 @@ const failure = (status: number, Code: string): Reply => [status, tags({ Error: 
 const etagOf = (bytes: Buffer): string => `"${createHash('md5').update(bytes).digest('hex')}"`;
 const prefixOf = (folder: string): string => (folder === '' ? '' : `${folder}/`);
 
+/** What Amazon requires of a key for a request. */
+function actionsOf({ method, headers }: IncomingMessage, key: string, query: URLSearchParams): string[] {
+  if (query.has('uploads')) return ['ListBucketMultipartUploads'];
+  if (query.has('uploadId')) return ['AbortMultipartUpload'];
+  if (key === '') return [query.has('versions') ? 'ListBucketVersions' : 'ListBucket'];
+  if (method === 'PUT') return headers['x-amz-acl'] === undefined ? ['PutObject'] : ['PutObject', 'PutObjectAcl'];
+  return [`${method === 'DELETE' ? 'Delete' : 'Get'}Object${query.has('versionId') ? 'Version' : ''}`];
+}
+
 class Bucket {
+  readonly unfinished = new Set<string>();
   /** The oldest first. */
   versions: Version[] = [];
 
@@ -80,13 +94,18 @@ class Bucket {
     return id;
   }
 
-  answer({ method, url = '', headers }: IncomingMessage, body: Buffer): Reply {
+  answer(request: IncomingMessage, body: Buffer): Reply {
+    const { method, url = '', headers } = request;
     const { pathname, searchParams: query } = new URL(url, 'https://stand-in');
     const [, bucket, ...path] = decodeURIComponent(pathname).split('/');
     const [key, id] = [path.join('/'), query.get('versionId')];
     if (!headers.authorization?.includes(`Credential=${KEY_ID}/`)) return failure(403, 'InvalidAccessKeyId');
     if (bucket !== BUCKET) return failure(404, 'NoSuchBucket');
     if (!this.habits.knowsVersions && (id !== null || query.has('versions'))) return failure(501, 'NotImplemented');
+    if (actionsOf(request, key, query).some((action) => this.habits.policy?.includes(`s3:${action}`) === false))
+      return failure(403, 'AccessDenied');
+    if (key === '' && query.has('uploads')) return this.#listUnfinished(query.get('prefix') ?? '');
+    if (method === 'DELETE' && query.has('uploadId')) return [this.unfinished.delete(key) ? 204 : 404];
     if (key === '' && method === 'GET') return this.#list(query);
     if (method === 'GET' || method === 'HEAD') return this.#read(key, id, headers.range);
     if (method === 'PUT') return [200, '', { etag: etagOf(body), 'x-amz-version-id': this.write(key, body) }];
@@ -106,6 +125,14 @@ class Bucket {
     if (last === undefined) return [200, bytes, headers];
     const part = bytes.subarray(0, Number(last) + 1);
     return [206, part, { ...headers, 'content-range': `bytes 0-${part.length - 1}/${bytes.length}` }];
+  }
+
+  #listUnfinished(prefix: string): Reply {
+    const Initiated = new Date(Date.now() - 1000).toISOString();
+    const uploads = [...this.unfinished]
+      .filter((Key) => Key.startsWith(prefix))
+      .map((Key) => tags({ Upload: tags({ Key, UploadId: 'upload', Initiated }) }));
+    return [200, tags({ ListMultipartUploadsResult: tags({ IsTruncated: false }) + uploads.join('') })];
   }
 
   #list(query: URLSearchParams): Reply {
@@ -155,6 +182,7 @@ export async function startS3StandIn(habits: Partial<S3Habits> = {}): Promise<S3
   const login = { accessKeyId: KEY_ID, secretAccessKey: STORAGE_SECRET };
   return {
     habits: bucket.habits,
+    unfinished: bucket.unfinished,
     stop,
     stored,
     form: (folder) => ({ kind: 's3', endpoint: url, region: '', bucket: BUCKET, folder, ...login }),

@@ -78,6 +78,22 @@ describeWith(['rclone'], 'a node with the storage of a provider', () => {
     expect((await survivalOf(node)).trash.isSeen).toBe(false);
   });
 
+  it("does all its work with the guide's policy for Amazon, and ends its own killed uploads but no others", async () => {
+    const guide = await readFile('docs/operations/storage.md', 'utf8');
+    const { Statement } = JSON.parse(/```json\n(.*?)```/s.exec(guide)![1]!);
+    const policy = Statement.flatMap(({ Action }: { Action: string[] }) => Action);
+    const { server, node } = await start(startS3StandIn({ ...AMAZON_S3, keepsVersions: true, policy }));
+    await setUpCopies(node, server.form(FOLDER));
+    const own = `${FOLDER}/${(await countedBy(node))[0]!.replace(/^\d{4}/, '2021')}`;
+    const others = [own.replace(/\.[0-9a-f]{8}/, '.00000000'), `${FOLDER}/film.mp4`];
+    for (const path of [own, ...others]) server.unfinished.add(path);
+    await rotate(node);
+    expect([...server.unfinished]).toEqual(others);
+    expect((await survivalOf(node)).trash).toEqual({ isSeen: true, hidden: [], undeleted: [] });
+    server.habits.policy = policy.filter((action: string) => !action.includes('Multipart'));
+    expect(await copyNow(node)).toMatch(/\.wkshare$/);
+  });
+
   it('throws STORAGE_BUCKET_IN_ENDPOINT for an endpoint that includes the bucket', async () => {
     const { server, node } = await start(startS3StandIn(CLOUDFLARE_R2));
     const form = server.form(FOLDER);

@@ -1,8 +1,10 @@
 // @tier full
 // The real rclone and real servers, behind a web server that answers in their place. Unknown is not lost.
-import { rm } from 'node:fs/promises';
+import { rm, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, it, jest } from '@jest/globals';
+import { StorageClient } from '@wardkeep/guardian/dist/modules/share-files/copies/storage.client.js';
+import { send } from '@wardkeep/guardian/dist/modules/share-files/copies/storage.js';
 import { describeWith } from '../../support/prerequisites.js';
 import { type GuardianNode, World } from '../harness/index.js';
 import { copiesOf, copyNow, setUpCopies, startS3, startWebdav } from '../harness/storage-servers.js';
@@ -66,6 +68,21 @@ for (const { title, programs, start } of SERVERS)
       const name = await copyNow(node);
       expect(await evidence()).toEqual({ copies: [name, ...copies], vanished: null, doubts: [] });
     });
+
+    if (title === 'S3')
+      it('go in one request also above 200 MiB, so that a killed upload leaves no parts', async () => {
+        const [path, bytes] = [world.path('large'), 201 * 2 ** 20];
+        await writeFile(path, '');
+        await truncate(path, bytes);
+        const writes: unknown[] = [];
+        server.intercept = ({ method, headers }) => {
+          if (method === 'PUT' || method === 'POST') writes.push(Number(headers['content-length']));
+          return null;
+        };
+        const storage = new StorageClient({ folder: '/' } as never).open(server.form('large'));
+        await send(storage, path, 'file', new AbortController().signal);
+        expect(writes).toEqual([bytes]);
+      });
 
     if (title === 'WebDAV')
       it('are reported and replaced if their folder is really gone', async () => {

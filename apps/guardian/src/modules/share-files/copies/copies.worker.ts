@@ -183,6 +183,7 @@ export class CopiesWorker implements OnApplicationBootstrap {
     const broken = state.files.filter((name) => name === state.unfinished);
     try {
       await this.files.remove(visit, broken);
+      await this.files.removeParts(visit);
     } finally {
       // Storage that refuses to delete must still get new copies.
       if (await this.#isCopyDue({ ...state, requests }, sheet)) await this.files.add(visit, sheet);

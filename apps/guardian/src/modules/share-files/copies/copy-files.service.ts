@@ -79,8 +79,7 @@ export class CopyFilesService {
     // A copy that is recorded during the listing may be missing from it.
     const lost = before.copies.filter(({ name, bytes }) => sizes.get(name) !== bytes).map(({ name }) => name);
     const returned = before.missing.flatMap(({ copy }) => (sizes.get(copy.name) === copy.bytes ? copy.name : []));
-    const guardianTag = this.#tag('guardian');
-    const own = [...sizes.keys(), ...hidden].filter((name) => parseCopyName(name)?.guardianTag === guardianTag);
+    const own = [...sizes.keys(), ...hidden].filter((name) => this.#isOwn(name));
     return this.record(visit, (state) => {
       const { copies, missing, vanished } = withReturned(withMissing(state, lost, this.clock.now()), returned);
       // A file that is deleted during the listing may still be in it.
@@ -181,6 +180,11 @@ export class CopyFilesService {
     await this.record(visit, noteUndeleted, gone);
   }
 
+  /** Call it only while this guardian uploads nothing. No listing shows these parts, but they take space. */
+  removeParts({ storage, signal }: Visit): Promise<void> {
+    return within(CALL_MS, signal, (limited) => storage.removeParts((name) => this.#isOwn(name), limited));
+  }
+
   /** Tries everything that copies need on a small file without secrets. */
   async probe(storage: Storage, signal: AbortSignal): Promise<void> {
     const name = `wardkeep-test-${this.#tag('guardian')}.txt`;
@@ -202,6 +206,10 @@ export class CopyFilesService {
     const second = await survey(visit.storage, visit.signal);
     if (second.listed.length === 0) throw copiesProblem('STORAGE_FAILED', 'the storage lists its files only at times');
     return second;
+  }
+
+  #isOwn(name: string): boolean {
+    return parseCopyName(name)?.guardianTag === this.#tag('guardian');
   }
 
   #tag(subject: string): string {

@@ -21,13 +21,17 @@ const OPTIONS = [
   '--s3-no-check-bucket',
   // rclone 1.60 would ask for a new file by its version, which Cloudflare R2 refuses. The node reads it back anyway.
   '--s3-no-head',
+  // A killed upload in parts leaves them behind, and rclone cannot delete SeaweedFS's. Providers take 5 GB in one request.
+  '--s3-upload-cutoff=4600M',
+  '--b2-upload-cutoff=4600M',
   // For remotes in node.json, which would keep deleted copies.
   '--drive-use-trash=false',
   '--b2-hard-delete',
 ];
 /** Only where programs and trusted certificates are. `RCLONE_…`, `AWS_…` and proxies could redirect a copy. */
 const INHERITED = new Set(['PATH', 'SSL_CERT_FILE', 'SSL_CERT_DIR']);
-const FIXED = { HOME: '/nonexistent', AWS_EC2_METADATA_DISABLED: 'true', GOGC: '25' };
+/** Without `RCLONE_INPLACE`, a killed rclone leaves a `.partial` file on a disk. Version 1.60 would reject it as an option. */
+const FIXED = { HOME: '/nonexistent', AWS_EC2_METADATA_DISABLED: 'true', GOGC: '25', RCLONE_INPLACE: 'true' };
 const MAX_ERROR_CHARACTERS = 16_384;
 
 /** A server can echo credentials, so only the words that these patterns match are passed on. */

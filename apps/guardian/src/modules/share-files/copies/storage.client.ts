@@ -1,5 +1,5 @@
 import { open, stat } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { Injectable } from '@nestjs/common';
 import type { StorageForm } from '@wardkeep/operator';
 import { z } from 'zod';
@@ -18,12 +18,14 @@ export type Destination =
 /** Enough for a listing of some ten thousand files. */
 const MAX_OUTPUT_BYTES = 8 * 1024 * 1024;
 const Listing = z.array(z.object({ Name: z.string(), Size: z.number() }));
+/** Unfinished uploads, by bucket. */
+const Uploads = z.record(z.string(), z.array(z.object({ Key: z.string() })).nullable());
 /** rclone names an earlier version of `a.txt` like `a-v2027-01-31-235959-000.txt`. */
 const VERSION_SUFFIX = /-v\d{4}-\d\d-\d\d-\d{6}-\d{3}(?=\.[^.]*$)/;
 const VERSIONS = '--s3-versions';
 
 const fileOf = (version: string): string => version.replace(VERSION_SUFFIX, '');
-/** The key may not touch versions, or the storage has no such request, as with Cloudflare R2. */
+/** The key may not touch versions or parts, or the storage has no such request, as Cloudflare R2 has none for versions. */
 const isDeclined = (error: unknown): boolean => ['STORAGE_REFUSED', 'STORAGE_FAILED'].includes(codeOf(error));
 
 /** Defines the remote `storage:`. Each value is a variable of its own, so none can add an option. */
@@ -113,6 +115,22 @@ class RcloneStorage implements Storage {
     } catch (error) {
       // The caller looks again, and reports what is left.
       if (!isDeclined(error)) throw error;
+    }
+  }
+
+  async removeParts(isOwn: (name: string) => boolean, signal: AbortSignal): Promise<void> {
+    if (this.destination.kind === 'webdav' || this.destination.kind === 'disk') return;
+    const backend = (paths: string[], flags: string[] = []): Promise<string> =>
+      this.#call({ command: 'backend', flags, paths }, signal);
+    try {
+      const uploads = Uploads.parse(JSON.parse(await backend(['list-multipart-uploads', rootOf(this.destination)])));
+      const names = Object.values(uploads).flatMap((each) => (each ?? []).map(({ Key }) => basename(Key)));
+      // rclone takes the path as a prefix, so the folder's path would also end the uploads of other programs.
+      for (const name of new Set(names.filter(isOwn)))
+        await backend(['cleanup', `${this.#pathOf(name)}/`], ['--option=max-age=0s']);
+    } catch (error) {
+      // Such storage must still get copies. The upload reports a bucket that does not exist.
+      if (!isDeclined(error) && codeOf(error) !== 'STORAGE_NOT_FOUND') throw error;
     }
   }
 

@@ -34,6 +34,8 @@ export interface Storage {
   listVersions(signal: AbortSignal): Promise<StoredVersions>;
   /** Deletes every version of these files that the storage lets it. */
   removeVersions(names: readonly string[], signal: AbortSignal): Promise<void>;
+  /** Deletes the parts that killed uploads of these files left, as far as the storage shows them and lets it. */
+  removeParts(isOwn: (name: string) => boolean, signal: AbortSignal): Promise<void>;
 }
 
 /** The time for a listing, a deletion or a small file. */
