@@ -31,6 +31,8 @@ export const copiesProblem = defineProblems({
   STORAGE_FAILED: 409,
   /** The node could not write the copy to its own disk before sending it. */
   COPY_NOT_WRITTEN: 409,
+  /** A new folder for copies holds another guardian's share files, and no copy of this one. */
+  STORAGE_SHARED: 409,
   /** The node has no rescue sheet, no storage or no copy yet. */
   COPIES_NOT_SET_UP: 409,
   /** `node.json` names the storage, so the admin API cannot change it. */

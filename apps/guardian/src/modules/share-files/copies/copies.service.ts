@@ -85,9 +85,19 @@ export class CopiesService {
     };
   }
 
-  /** @throws ProblemError COPIES_NOT_SET_UP, STORAGE_IN_NODE_FILE, or one of `COPY_PROBLEMS`. */
+  /**
+   * Another guardian's files in the folder in use only raise a condition. Whoever put them there could otherwise keep
+   * this guardian from changing her key or sheet.
+   *
+   * @throws ProblemError COPIES_NOT_SET_UP, STORAGE_IN_NODE_FILE, STORAGE_SHARED, or one of `COPY_PROBLEMS`.
+   */
   async check(form: StorageForm | undefined): Promise<void> {
-    await this.#use(await this.#getDestination(form), (storage, signal) => this.files.probe(storage, signal));
+    const destination = await this.#getDestination(form);
+    const isInUse = (await this.destinations.idOf(destination)) === (await this.copies.getState()).storageId;
+    await this.#use(destination, async (storage, signal) => {
+      if (!isInUse) await this.files.requireUnshared(storage, signal);
+      await this.files.probe(storage, signal);
+    });
   }
 
   /**

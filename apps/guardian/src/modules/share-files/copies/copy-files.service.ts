@@ -185,6 +185,22 @@ export class CopyFilesService {
     return within(CALL_MS, signal, (limited) => storage.removeParts((name) => this.#isOwn(name), limited));
   }
 
+  /**
+   * A folder that also has this guardian's copies passes, because a restored node must get back to them.
+   *
+   * @throws ProblemError STORAGE_SHARED
+   */
+  async requireUnshared(storage: Storage, signal: AbortSignal): Promise<void> {
+    const names = (await storage.list(signal)).map(({ name }) => name);
+    if (names.some((name) => this.#isOwn(name))) return;
+    const foreign = await this.inventory.filterForeign(listOtherFiles(names, []));
+    if (foreign.length > 0)
+      throw copiesProblem(
+        'STORAGE_SHARED',
+        "the folder holds another guardian's share files: use an account of your own",
+      );
+  }
+
   /** Tries everything that copies need on a small file without secrets. */
   async probe(storage: Storage, signal: AbortSignal): Promise<void> {
     const name = `wardkeep-test-${this.#tag('guardian')}.txt`;

@@ -75,9 +75,14 @@ export class CopyInventoryService {
 
   /** Other guardians' share files in the last listing. Whoever can sign in to this storage can take or delete those too. */
   async listForeign(): Promise<string[]> {
+    return this.filterForeign((await this.copies.getState()).otherFiles);
+  }
+
+  /** @param names - Share files that are not this guardian's copies. */
+  async filterForeign(names: readonly string[]): Promise<string[]> {
     const membership = await this.federation.find();
     const index = membership && this.federation.ownPosition(membership).index;
-    return (await this.copies.getState()).otherFiles.filter((name) => isForeign(name, index));
+    return names.filter((name) => isForeign(name, index));
   }
 
   onChanged(listener: () => void): void {

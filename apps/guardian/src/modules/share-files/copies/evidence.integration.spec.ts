@@ -1,8 +1,9 @@
 // @tier full
+import { readFile } from 'node:fs/promises';
 import { Readable } from 'node:stream';
-import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import type { CopiesResponse } from '@wardkeep/operator';
-import { MEMORY_STORAGE_FORM, type MemoryStorage } from '@wardkeep/testing';
+import { MEMORY_STORAGE_FORM, MemoryStorage } from '@wardkeep/testing';
 import { AuditRepository } from '../../../platform/audit/audit.repository.js';
 import { NodeConfig } from '../../../platform/config/node-config.js';
 import { Database } from '../../../platform/database/index.js';
@@ -14,6 +15,7 @@ import { DAY, Lifetime } from '../../reshare/lifetime.fixture.js';
 import { Owner } from '../../reshare/owners.fixture.js';
 import { exchange, findCause, survivalOf } from '../survival/survival.fixture.js';
 import { copiesProblem } from './copies-problems.js';
+import { StorageClient } from './storage.client.js';
 
 const life = new Lifetime();
 let [ada, ben] = [] as unknown as [FederationNode, FederationNode];
@@ -169,6 +171,35 @@ describe('a listing', () => {
     await setUpCopies(ben);
     await pass(1);
     expect(await has('shared-storage')).toBe(false);
+  });
+});
+
+describe('a test of storage', () => {
+  const test = (change: object) =>
+    ben.admin('POST', '/copies/check', { storage: { ...MEMORY_STORAGE_FORM, ...change } });
+  let own: MemoryStorage;
+  let shared: MemoryStorage;
+  beforeEach(async () => {
+    own = ben.get(StorageClient).open(MEMORY_STORAGE_FORM) as unknown as MemoryStorage;
+    shared = new MemoryStorage(readFile);
+    shared.files.set(await newest(), new Uint8Array(1));
+    jest.spyOn(ben.get(StorageClient), 'open').mockReturnValue(shared);
+  });
+  afterEach(() => void jest.restoreAllMocks());
+
+  it('throws STORAGE_SHARED for another guardian’s folder, which cannot be saved either', async () => {
+    const form = { ...MEMORY_STORAGE_FORM, folder: 'ada' };
+    await expect(test(form)).rejects.toThrow('STORAGE_SHARED');
+    await expect(ben.admin('PUT', '/copies', { storage: form })).rejects.toThrow('STORAGE_SHARED');
+  });
+
+  it('passes the folder in use, so that a planted file cannot block a new password', async () => {
+    await expect(test({ password: 'new' })).resolves.toBeFalsy();
+  });
+
+  it('passes a shared folder with this guardian’s own copies, as after a restore', async () => {
+    shared.files.set(own.copies[0]!, new Uint8Array(1));
+    await expect(test({ folder: 'former' })).resolves.toBeFalsy();
   });
 });
 
