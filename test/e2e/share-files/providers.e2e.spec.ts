@@ -3,6 +3,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
+import { ROOT } from '#scripts/processes.mjs';
 import { describeWith } from '../../support/prerequisites.js';
 import { agreeAll, type GuardianNode, RunningFederation, untilStage, waitFor, World } from '../harness/index.js';
 import { AMAZON_S3, BACKBLAZE_B2, CLOUDFLARE_R2, type S3StandIn, startS3StandIn } from '../harness/s3-stand-in.js';
@@ -79,7 +80,7 @@ describeWith(['rclone'], 'a node with the storage of a provider', () => {
   });
 
   it("does all its work with the guide's policy for Amazon, and ends its own killed uploads but no others", async () => {
-    const guide = await readFile('docs/operations/storage.md', 'utf8');
+    const guide = await readFile(join(ROOT, 'docs/operations/storage.md'), 'utf8');
     const { Statement } = JSON.parse(/```json\n(.*?)```/s.exec(guide)![1]!);
     const policy = Statement.flatMap(({ Action }: { Action: string[] }) => Action);
     const { server, node } = await start(startS3StandIn({ ...AMAZON_S3, keepsVersions: true, policy }));

@@ -170,7 +170,7 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   RESCUE_SHEET_WRONG:
     'Nothing was changed. A sheet opens the copies made from its date until it was replaced. Use the sheet that was in use when the file was made.',
   SHARE_FILE_FORGED:
-    'Nothing was changed. Someone else may be able to write to the storage: change its password, and tell the other guardians.',
+    'Nothing was changed. Someone else may be able to write to the storage: change its password, revoke its keys and connected apps, and tell the other guardians.',
   SHARE_FILE_UNKNOWN: 'Use a file written by wardkeep guardian backup, or downloaded from the admin app.',
   SHARE_FILE_NEWER: 'Use the version of wardkeep that wrote the file, or a newer one.',
   SHARE_FILE_TRUNCATED: 'Nothing was changed. Compare its size with that of the original.',

@@ -126,6 +126,8 @@ export const copiesResponse = z.object({
   isCopying: z.boolean(),
   /** Why the last attempt failed. */
   problem: z.object({ code: z.enum(COPY_PROBLEMS), at: timestampField }).nullable(),
+  /** Credentials from before a reshare for theft that the storage has not refused. `workedAt` is null until it has accepted them since. */
+  exposedLogins: z.array(z.object({ storage: z.string(), workedAt: timestampField.nullable() })),
   ...copyEvidence,
 });
 export type CopiesResponse = ReadonlyView<z.infer<typeof copiesResponse>>;

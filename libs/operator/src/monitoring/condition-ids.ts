@@ -22,6 +22,7 @@ export const CONDITION_IDS = [
   'copies-not-counted',
   'copies-failing',
   'copies-vanished',
+  'exposed-storage-key',
   'shared-storage',
   'stale-share-file',
   'undelivered-notifications',

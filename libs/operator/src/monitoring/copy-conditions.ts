@@ -36,6 +36,17 @@ export const COPY_CONDITIONS = {
     raiseAfterMinutes: 0,
     clearAfterMinutes: 0,
   },
+  /** The storage has not refused the key, password or grant that the node had at a reshare for theft. The node tries it daily and with each requested copy, and gives up after 30 days without a clear answer. */
+  'exposed-storage-key': {
+    severity: 'warning',
+    scope: 'node',
+    summary: "Revoke your storage's keys from before the theft",
+    remedy:
+      "With them, a thief can delete or replace your copies, and a new account password does not stop him. On your provider's website, delete every old key and app password, and remove rclone from the connected apps. Then give your node a new key.",
+    screen: '/share-files',
+    raiseAfterMinutes: 0,
+    clearAfterMinutes: 0,
+  },
   /** The last listing of the folder for copies had copies made under another root key, or share files with another guardian's number in their name. */
   'shared-storage': {
     severity: 'warning',

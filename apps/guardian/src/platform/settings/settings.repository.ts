@@ -20,8 +20,8 @@ export type SettingName =
   | `bounced/${string}`
   /** Set when this guardian's operator has aborted a reshare, by its id. */
   | `called-off/${string}`
-  /** The rescue sheet's recipient, the storage with its credentials, and the record of copies. */
-  | `copies/${'sheet' | 'storage' | 'state'}`
+  /** The rescue sheet's recipient, the storage with its credentials, the record of copies, and credentials from before a theft. */
+  | `copies/${'sheet' | 'storage' | 'state' | 'exposed-logins'}`
   /** The damage found in an evidence file or a version, by its id. */
   | `damaged-evidence/${string}`
   | `damaged-version/${string}`

@@ -65,6 +65,27 @@ function VanishedNotice({ status: { vanished }, isAdmin }: Props): React.JSX.Ele
   );
 }
 
+function ExposedNotice({ status }: Props): React.JSX.Element | null {
+  const { t } = useTranslation();
+  const format = useFormat();
+  if (status.exposedLogins.length === 0) return null;
+  return (
+    <Alert color="orange" icon={<Icon name="warning" />} title={t('conditions.list.exposed-storage-key.summary')}>
+      <Stack gap="xs">
+        {status.exposedLogins.map(({ storage, workedAt }) => (
+          <Text key={`${storage} ${workedAt}`} size="sm" fw={600} style={{ overflowWrap: 'anywhere' }}>
+            {workedAt === null
+              ? t('copies.exposed.unknown', { storage })
+              : t('copies.exposed.works', { storage, time: format.time(workedAt) })}
+          </Text>
+        ))}
+        <Text size="sm">{t('conditions.list.exposed-storage-key.remedy')}</Text>
+        <Text size="sm">{t('copies.exposed.again')}</Text>
+      </Stack>
+    </Alert>
+  );
+}
+
 function ForeignNotice({ status: { foreignFiles } }: Props): React.JSX.Element | null {
   const { t } = useTranslation();
   if (foreignFiles.length === 0) return null;
@@ -89,6 +110,7 @@ export function StorageNotices({ status }: Pick<Props, 'status'>): React.JSX.Ele
   return (
     <>
       <BuildingQuestion {...props} />
+      <ExposedNotice {...props} />
       <VanishedNotice {...props} />
       <ForeignNotice {...props} />
     </>

@@ -133,6 +133,11 @@ const es: AlertTexts = {
       remedy:
         'Su nodo no las borró ni las cambió. Averigüe quién o qué lo hizo, por ejemplo una regla de limpieza o alguien con su contraseña. Después confírmelo en la página de archivos de fragmentos.',
     },
+    'exposed-storage-key': {
+      summary: 'Revoque las claves de su almacenamiento anteriores al robo',
+      remedy:
+        'Con ellas, un ladrón puede borrar o sustituir sus copias, y cambiar la contraseña de la cuenta no se lo impide. En la web de su proveedor, borre todas las claves y contraseñas de aplicación antiguas, y quite rclone de las aplicaciones conectadas. Después dé una clave nueva a su nodo.',
+    },
     'shared-storage': {
       summary: 'Hay archivos de otro guardián en su almacenamiento',
       remedy:

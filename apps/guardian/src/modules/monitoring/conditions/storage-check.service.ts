@@ -10,6 +10,7 @@ import { BackupRepository } from '../../backups/storage/backup.repository.js';
 import { LostVersionRepository } from '../../backups/storage/lost-version.repository.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { type CopyInventory, CopyInventoryService } from '../../share-files/copies/copy-inventory.service.js';
+import { ExposedLoginsService } from '../../share-files/copies/exposed-logins.service.js';
 import { DownloadsService } from '../../share-files/downloads.service.js';
 import { findKeptEpoch, findShareFileNote } from '../../share-files/share-file-note.js';
 import { ShareScheduleWorker } from '../../share-files/share-schedule.worker.js';
@@ -53,6 +54,7 @@ export class StorageCheckService implements ConditionCheck {
     private readonly statements: StatementRepository,
     private readonly schedule: ShareScheduleWorker,
     private readonly copies: CopyInventoryService,
+    private readonly exposed: ExposedLoginsService,
     private readonly downloads: DownloadsService,
     private readonly coverage: CoverageService,
     private readonly rollback: RollbackService,
@@ -71,6 +73,7 @@ export class StorageCheckService implements ConditionCheck {
         'copies-not-counted': null,
         'copies-failing': null,
         'copies-vanished': null,
+        'exposed-storage-key': null,
         'shared-storage': null,
         'drill-due': null,
         'stale-share-file': null,
@@ -90,6 +93,7 @@ export class StorageCheckService implements ConditionCheck {
       'copies-not-counted': findUncounted(inventory),
       'copies-failing': fault === null ? null : finding(fault),
       'copies-vanished': counted('Copies that were missing or changed', inventory.vanished?.count ?? 0),
+      'exposed-storage-key': counted('Logins that the storage has not refused', (await this.exposed.list()).length),
       'shared-storage': counted("Other guardians' share files in the folder", (await this.copies.listForeign()).length),
       'drill-due': this.#findDueDrill(inventory),
       'stale-share-file': await this.#findStaleShareFile(membership, replication, inventory),

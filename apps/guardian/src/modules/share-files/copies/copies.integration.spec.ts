@@ -286,6 +286,30 @@ describe('copies through reshares and a restore', () => {
     expect(namesOf(3)).toContain(await newest());
   });
 
+  it('warns while the password from before the theft works, also once the node has a new one', async () => {
+    const warnings = async () => [
+      (await status()).exposedLogins.length,
+      (await observe())['exposed-storage-key']?.count,
+    ];
+    let refusal: 'STORAGE_BUSY' | 'STORAGE_REFUSED' | null = null;
+    const open = jest.spyOn(ada.get(StorageClient), 'open').mockImplementation((to) => {
+      if (refusal !== null && to.kind === 'webdav' && to.password !== 'new') throw copiesProblem(refusal);
+      return storage;
+    });
+    expect(await warnings()).toEqual([1, 1]);
+    await ada.admin('PUT', '/copies', { storage: { ...MEMORY_STORAGE_FORM, password: 'new' } });
+    for (refusal of [null, 'STORAGE_BUSY'] as const) {
+      await copyNow();
+      expect(await warnings()).toEqual([1, 1]);
+    }
+    const stored = await ada.get(SettingsRepository).find('copies/exposed-logins');
+    expect(JSON.stringify([stored, await status(), ada.lines])).not.toContain(MEMORY_STORAGE_FORM.password);
+    refusal = 'STORAGE_REFUSED';
+    await copyNow();
+    expect(await warnings()).toEqual([0, undefined]);
+    open.mockRestore();
+  });
+
   it("goes on from a restored machine, which keeps the former one's files, while that one stops", async () => {
     const [folder, file, former] = [`${ada.folder}-new`, `${ada.folder}.wkshare`, storage.copies];
     await writeFile(file, storage.files.get(await newest())!);

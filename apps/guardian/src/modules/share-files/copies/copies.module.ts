@@ -15,6 +15,7 @@ import { CopyEvidenceService } from './copy-evidence.service.js';
 import { CopyFilesService } from './copy-files.service.js';
 import { CopyInventoryService } from './copy-inventory.service.js';
 import { DestinationService } from './destination.service.js';
+import { ExposedLoginsService } from './exposed-logins.service.js';
 import { StorageClient } from './storage.client.js';
 
 /** Copies: share files that the node sends to its guardian's storage, and cannot read (docs/adr/copies.md). */
@@ -30,8 +31,9 @@ import { StorageClient } from './storage.client.js';
     CopyFilesService,
     CopyInventoryService,
     DestinationService,
+    ExposedLoginsService,
     StorageClient,
   ],
-  exports: [CopiesWorker, CopyInventoryService],
+  exports: [CopiesWorker, CopyInventoryService, ExposedLoginsService],
 })
 export class CopiesModule {}

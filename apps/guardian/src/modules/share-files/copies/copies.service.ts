@@ -24,6 +24,7 @@ import { CopyEvidenceService } from './copy-evidence.service.js';
 import { CopyFilesService } from './copy-files.service.js';
 import { CopyInventoryService } from './copy-inventory.service.js';
 import { DestinationService, isLocal, viewOf } from './destination.service.js';
+import { ExposedLoginsService } from './exposed-logins.service.js';
 import { findRclone } from './rclone.js';
 import { type Destination, StorageClient } from './storage.client.js';
 import { type Storage, within } from './storage.js';
@@ -49,6 +50,7 @@ export class CopiesService {
     private readonly writer: ShareFileWriterService,
     private readonly client: StorageClient,
     private readonly evidence: CopyEvidenceService,
+    private readonly exposed: ExposedLoginsService,
     private readonly clock: Clock,
   ) {}
 
@@ -82,6 +84,7 @@ export class CopiesService {
       building: sheet !== null && destination !== null && (await isLocal(destination)) ? building : null,
       vanished,
       foreignFiles: await this.inventory.listForeign(),
+      exposedLogins: await this.exposed.list(),
     };
   }
 
@@ -119,6 +122,7 @@ export class CopiesService {
     const storageId = await this.destinations.idOf(destination);
     const isFolder = await isLocal(destination);
     const epoch = await this.writer.epoch();
+    if (former !== null) await this.exposed.note(former);
     await this.db.write(async (tx) => {
       if (isNewSheet) await saveSheet(tx, { recipient, setAt: this.clock.now(), epoch });
       else await this.copies.getSheet(tx);
@@ -133,6 +137,7 @@ export class CopiesService {
   async stop(operator: OperatorCaller): Promise<void> {
     await this.db.write(async (tx) => {
       if (!(await this.copies.removeSheetAndForm(tx))) return;
+      await this.exposed.forget(tx);
       await this.destinations.recordChange(tx, operator, { destination: null, storageId: null, isNewSheet: false });
     });
     this.worker.restart();

@@ -15,6 +15,7 @@ import { CopyChangesService } from './copy-changes.service.js';
 import { CopyFilesService, OvertakenError, type Visit } from './copy-files.service.js';
 import { CopyInventoryService } from './copy-inventory.service.js';
 import { DestinationService } from './destination.service.js';
+import { ExposedLoginsService } from './exposed-logins.service.js';
 import { listSurplus } from './rotation.js';
 import { StorageClient } from './storage.client.js';
 
@@ -42,6 +43,7 @@ export class CopiesWorker implements OnApplicationBootstrap {
     private readonly inventory: CopyInventoryService,
     private readonly changes: CopyChangesService,
     private readonly files: CopyFilesService,
+    private readonly exposed: ExposedLoginsService,
     private readonly client: StorageClient,
     private readonly clock: Clock,
     @Inject(LOG) private readonly log: Log,
@@ -147,6 +149,8 @@ export class CopiesWorker implements OnApplicationBootstrap {
     const state = await this.copies.getState();
     const sheet = await this.copies.findSheet();
     if (sheet === null || this.federation.isSuperseded || !(await this.lease.isHeld())) return;
+    await this.exposed.note(sheet);
+    await this.exposed.tryDue({ isAsked: state.requests > 0 }, signal);
     const destination = await this.destinations.find();
     if (await this.destinations.noticeEdit(state, destination)) throw new OvertakenError('the storage has changed');
     if (destination === null || !(await this.#isVisitDue(state, sheet))) return;

@@ -105,11 +105,17 @@ export class CopyInventoryService {
 
   /** Whether the guardian has stayed through a reshare for theft with this sheet. No node knows what was stolen. */
   async mustReplace(sheet: Sheet): Promise<boolean> {
+    return (await this.findTheftAfter(sheet)) !== null;
+  }
+
+  /** The epoch that the last such reshare began. */
+  async findTheftAfter(sheet: Sheet): Promise<number | null> {
     const membership = await this.federation.find();
     const self = membership && this.federation.findSelf(membership.current);
-    if (membership === null || self === null) return false;
+    if (membership === null || self === null) return null;
     const served = membership.chain.map(({ config }) => config).filter((config) => hasGuardian(config, self.index));
-    return served.slice(1).some(({ epoch, statement }) => epoch > sheet.epoch && statement.body.afterTheft === true);
+    const theft = served.slice(1).findLast(({ statement }) => statement.body.afterTheft === true);
+    return theft !== undefined && theft.epoch > sheet.epoch ? theft.epoch : null;
   }
 
   /** A node that has left, was replaced or has not caught up would put a newer date on older contents. */

@@ -20,7 +20,7 @@ import type { Destination } from './storage.client.js';
 const RENEWED_LINE = /^\w*(token|session)\w*=/;
 
 /** Empty for other storage. An unreadable file gives its error code, and rclone then reports the failure. */
-const readConfig = async (destination: Destination): Promise<string> =>
+export const readConfig = async (destination: Destination): Promise<string> =>
   destination.kind === 'remote' ? readFile(destination.configFile, 'utf8').catch(codeOf) : '';
 
 /** Whether the storage is a folder of this machine. Only the guardian knows whether that would burn with the node. */

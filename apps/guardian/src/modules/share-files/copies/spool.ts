@@ -27,16 +27,16 @@ async function* aboveFloor({ folder, file }: NodeConfig, pieces: Pieces): AsyncG
 }
 
 /** Writes a file to the data folder, and removes it after `use`. */
-export async function withSpooled(
+export async function withSpooled<T>(
   config: NodeConfig,
   pieces: Pieces,
   signal: AbortSignal,
-  use: (path: string) => Promise<void>,
-): Promise<void> {
+  use: (path: string) => Promise<T>,
+): Promise<T> {
   await removePartialFilesOf(config.folder, (name) => name === NAME);
   const path = join(config.folder, `.${NAME}.${process.pid}.${randomUUID()}`);
-  await withTemporary(path, async () => {
+  return withTemporary(path, async () => {
     await writeFile(path, aboveFloor(config, pieces), { flag: 'wx', mode: 0o600, signal });
-    await use(path);
+    return use(path);
   });
 }
