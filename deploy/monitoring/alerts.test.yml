@@ -313,6 +313,16 @@ tests:
         exp_samples:
           - { labels: '{alertname="WardkeepCopiesVanished", instance="a", severity="warning"}', value: 1 }
 
+  - name: exposed-storage-key is raised
+    interval: 1m
+    input_series:
+      - { series: 'wardkeep_condition{job="wardkeep", instance="a", condition="exposed-storage-key"}', values: '0 1' }
+    promql_expr_test:
+      - eval_time: 1m
+        expr: count by (alertname, instance, severity) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - { labels: '{alertname="WardkeepExposedStorageKey", instance="a", severity="warning"}', value: 1 }
+
   - name: shared-storage is raised
     interval: 1m
     input_series:
