@@ -150,6 +150,7 @@ export { withdrawClaim, type ClaimWithdrawn } from './claimant/withdraw-claim.js
 
 // Executors who join an open inheritance claim
 export { joinClaim, type ClaimJoined, type JoinClaimInput } from './executor/join-claim.js';
+export { estateRecord } from './executor/estate-record.js';
 export { joinStatus, type JoinStatusReport } from './executor/join-status.js';
 
 // Fedimint wallets

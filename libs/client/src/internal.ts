@@ -52,6 +52,7 @@ export * from './device/move.js';
 export * from './device/federation-view.js';
 export * from './device/unrestored.js';
 export * from './device/views.js';
+export * from './executor/estate-record.js';
 export * from './executor/join-claim.js';
 export * from './executor/join-status.js';
 export * from './executor/open-items.js';

@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import {
   checkUp,
   deleteBackup,
+  estateRecord,
   recover,
   rehearse,
   sendEvidence,
@@ -42,6 +43,7 @@ import {
   type RawRequest,
   type MutationResults,
 } from '../support/enrolling/index.js';
+import { approveHeirs } from '../support/claims/heirs.js';
 import { RunningFederation } from '../harness/index.js';
 
 const NODES = [1, 2, 3];
@@ -93,6 +95,12 @@ describe('when nodes receive malformed requests', () => {
     await untilReleasable(claim);
     const { secrets } = await recover(device, { ...person, afterwards: 'nothing' });
     expect(textOf(secrets)).toBe(person.seed);
+    const heirsDevice = await deviceOf();
+    const [dead, heir] = [newIdentity(), newIdentity()];
+    const { claimId } = await claimAs(federation, dead, { device: heirsDevice, heir: { identity: heir } });
+    await approveHeirs(federation, NODES, { claimId, dead, heir });
+    await untilReplicated(federation);
+    expect(await estateRecord(heirsDevice)).toMatchObject({ status: 'approved' });
     mutationResults = await transport.mutationResults();
     await untilReplicated(federation);
   }, 300_000);

@@ -6,6 +6,7 @@ export { recallGuess } from '../claimant/recall-guess.js';
 export { recover } from '../claimant/recover.js';
 export { sendEvidence } from '../claimant/send-evidence.js';
 export { withdrawClaim } from '../claimant/withdraw-claim.js';
+export { estateRecord } from '../executor/estate-record.js';
 export { joinClaim } from '../executor/join-claim.js';
 export { exportPlainState, exportState, importState } from '../device/export-state.js';
 export { exportMove, importMove } from '../device/move.js';

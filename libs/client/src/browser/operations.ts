@@ -87,6 +87,7 @@ export const OPERATIONS = {
   openClaim: exclusive(1),
   joinClaim: exclusive(1),
   joinStatus: shared(1),
+  estateRecord: shared(1),
   claimStatus: shared(1),
   addEvidence: shared(1),
   sendEvidence: shared(1),

@@ -84,6 +84,7 @@ export const exportPlainState = later('exportPlainState');
 export const exportMove = later('exportMove');
 export const openClaim = later('openClaim');
 export const recallGuess = later('recallGuess');
+export const estateRecord = later('estateRecord');
 export const joinClaim = later('joinClaim');
 export const enrol = later('enrol');
 export const nameExecutors = later('nameExecutors');

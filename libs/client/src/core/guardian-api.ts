@@ -146,6 +146,11 @@ export class GuardianApi {
     return this.#call('queryClaim', body, options);
   }
 
+  /** Fetches this node's record of an estate, sealed. */
+  estateRecord(body: BodyOf<'estateRecord'>, options?: RequestOptions): Promise<ResponseOf<'estateRecord'>> {
+    return this.#call('estateRecord', body, options);
+  }
+
   /** Requests a ticket for a guess. An ATTEMPT_TAKEN rejection has `ticket` in its extras. */
   ticket(body: BodyOf<'ticket'>, options?: RequestOptions): Promise<ResponseOf<'ticket'>> {
     return this.#call('ticket', body, options);

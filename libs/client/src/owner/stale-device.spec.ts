@@ -23,6 +23,7 @@ import {
   type InMemoryNodes,
   type ScriptedTransport,
 } from '@wardkeep/testing';
+import { answeringWith, EMPTY_ESTATE } from '../executor/estate-record.fixture.js';
 import { OPERATIONS, type OperationName } from '../browser/operations.js';
 import { openedClaim } from '../claimant/opened-claim.fixture.js';
 import {
@@ -211,6 +212,7 @@ const CLAIMANT: readonly Row[] = [
     [undecided],
   ],
   ['joinStatus', 'queryClaim', (device) => client.joinStatus(device), [undecided]],
+  ['estateRecord', 'estateRecord', (device) => client.estateRecord(device), []],
   ['addEvidence', 'nameEvidence', (device) => client.addEvidence(device, { evidence }), [undecided]],
   ['sendEvidence', 'queryClaim', (device) => client.sendEvidence(device), [undecided]],
   ['recallGuess', 'queryClaim', recallStoredGuess, []],
@@ -335,6 +337,7 @@ describe.each([
         ...nodes.transport.nodes.get(url),
         carry,
         nameEvidence: () => ({ named: true }),
+        estateRecord: answeringWith(EMPTY_ESTATE, 2),
       });
     releasing = nodes;
   });

@@ -3,6 +3,7 @@ import {
   ADMIN,
   CASE_OFFICER,
   digestField,
+  estateRecord,
   type RouteTable,
   signingKeyField,
   statementIdField,
@@ -53,6 +54,14 @@ export const ADMIN_CASES_API = {
     params: { claimId: statementIdField },
     query: caseQuery,
     response: caseView,
+  },
+  estateRecord: {
+    method: 'GET',
+    path: '/admin/v1/cases/:claimId/estate-record',
+    summary: 'Get the record of an estate',
+    access: VIEWER,
+    params: { claimId: statementIdField },
+    response: estateRecord,
   },
   evidence: {
     method: 'GET',

@@ -155,6 +155,10 @@ const heirsBackup = z.object({
   together: z.int().nullable(),
   /** If the owner's latest conditions suit the heirs but came too late for this claim: when a new claim gets them. */
   claimAgainAt: timestampField.optional(),
+  /** Set with `NOT_MATCHED` if so many guardians have left it out of their matches that waiting does not help. */
+  isDeclined: z.boolean().optional(),
+  /** When it was first released to another claim. Only its confirmed heirs are told. */
+  releasedToOtherAt: timestampField.optional(),
   dispute: disputeField,
 });
 export type HeirsBackup = z.infer<typeof heirsBackup>;

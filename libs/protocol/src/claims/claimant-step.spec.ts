@@ -148,6 +148,8 @@ describe('the step that is mailed to a claimant', () => {
     ['approved', APPROVED, 0],
     ['approved', lacking('NOT_MATCHED'), 0],
     ['undecided', lacking('NOT_MATCHED'), 173],
+    ['missing-name', { ...lacking('NOT_MATCHED'), isDeclined: true }, 0],
+    ['missing-name', { ...lacking('NOT_MATCHED'), isDeclined: true }, 173],
     ['missing-documents', lacking('EVIDENCE_MISSING'), 0],
     ['missing-death-check', lacking('DEATH_UNCHECKED'), 0],
     ['missing-name', lacking('EXECUTOR_NOT_NAMED'), 0],

@@ -46,6 +46,8 @@ export interface ClaimantFacts {
   readonly voidedBy?: VoidingCause | undefined;
   /** Whether the claim can only reach older versions, which open to new claims alone. */
   readonly needsNewClaim?: boolean;
+  /** Whether guardians have left every item out of their matches. */
+  readonly isDeclined?: boolean;
   /** Whether guardians have moved to override the owner key, which can restart a stopped wait. */
   readonly hasOverride: boolean;
   /** Present if an item is disputed. `endsAt`: when this claim's own override takes effect; null without one. */
@@ -186,6 +188,7 @@ function findApprovedStep(facts: ClaimantFacts, hasOpened: boolean, now: number)
   if (status === 'vetoed' || items.some(({ missing }) => missing === 'CLAIM_VETOED')) return step('stopped');
   if (items.some(({ missing }) => missing === 'CLAIM_EXPIRED')) return step('expired');
   if (facts.needsNewClaim === true) return step('older');
+  if (facts.isDeclined === true) return step('missing-name');
   return findUndecidedStep(facts, now) ?? uncertifiedStep(facts, now);
 }
 

@@ -77,7 +77,7 @@ export function sealedDigest(sealed: string): string {
 
 /**
  * The HPKE `info` of a sealed message: its type and context. The types are `parcel`, `plan-key`, `plan-key-copy`,
- * `claim-parcel`, `evidence-keys`, `release`, `reshare` and `reshare-answer`.
+ * `claim-parcel`, `evidence-keys`, `release`, `estate-record`, `reshare` and `reshare-answer`.
  */
 function infoOf({ type, federationId, epoch, sender, recipient, subject }: SealContext): Uint8Array {
   const bound = canonicalize({ federationId, epoch, sender, recipient, subject });

@@ -18,6 +18,7 @@ import { ClaimRepository } from '../claims/claim.repository.js';
 import { ClaimIdentityService } from '../claims/identity/claim-identity.service.js';
 import { type ClaimSnapshot, findVoidingCause, itemsOf } from '../claims/status/claim-snapshot.js';
 import { DismissalService } from '../claims/pause/dismissal.service.js';
+import { signerOf } from '../claims/signer-of.js';
 import { ClaimStatusService } from '../claims/status/claim-status.service.js';
 import { acceptedOf } from '../statements/accepted-statements.js';
 import { CaseBackupService } from './case-backup.service.js';
@@ -32,7 +33,6 @@ import {
   hasEnded,
   overrideViews,
   shownStatusOf,
-  signerOf,
   unlockViews,
   vetoViews,
   voteViews,

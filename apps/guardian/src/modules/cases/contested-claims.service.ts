@@ -14,7 +14,7 @@ import { ClaimStatusService } from '../claims/status/claim-status.service.js';
 import { inheritanceFactsOf } from '../inheritance/inheritance-facts.js';
 import { otherClaimOf } from './case-records.service.js';
 import { ContestedClaimRepository } from './contested-claim.repository.js';
-import { signerOf } from './decision-views.js';
+import { signerOf } from '../claims/signer-of.js';
 
 type Act = ContestedClaim['acts'][number];
 

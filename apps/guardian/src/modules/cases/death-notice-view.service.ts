@@ -8,7 +8,7 @@ import { DeathQuestionService } from '../inheritance/death-notices/death-questio
 import { InheritanceIdentityService } from '../inheritance/inheritance-identity.service.js';
 import { FederationService } from '../membership/federation.service.js';
 import { StatementRepository } from '../statements/statement.repository.js';
-import { signerOf } from './decision-views.js';
+import { signerOf } from '../claims/signer-of.js';
 import { identityView } from './identity-view.js';
 
 /** Covers what t − 1 guardians of a typical federation can sign in the 90 days for which notices are kept. */

@@ -5,18 +5,12 @@ import {
   isFinalClaimStatus,
   type Membership,
   parseEnvelopeOf,
-  type SignedBy,
   tallyBallot,
   type Unlock,
 } from '@wardkeep/protocol/internal';
+import { signerOf } from '../claims/signer-of.js';
 import { type ClaimSnapshot, admittingGuardians, findApproval } from '../claims/status/claim-snapshot.js';
 import type { StatementRow } from '../statements/statement.repository.js';
-
-/** Names a signer as in the config that it signed under, or as in the current one if that has left the chain. */
-export function signerOf({ configId, index }: SignedBy, membership: Membership): { guardian: number; name: string } {
-  const { guardians } = membership.findConfig(configId)?.config ?? membership.current;
-  return { guardian: index, name: guardians.find((guardian) => guardian.index === index)?.name ?? '' };
-}
 
 /** The stored status once that is final, and otherwise the present one, which may not be stored yet. */
 export const shownStatusOf = ({ claim, state }: ClaimSnapshot): ClaimStatus =>

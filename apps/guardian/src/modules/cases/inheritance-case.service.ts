@@ -27,7 +27,7 @@ import { BounceService } from '../inheritance/bounce.service.js';
 import { inheritanceFactsOf, laterChecksOf } from '../inheritance/inheritance-facts.js';
 import { InheritanceIdentityService } from '../inheritance/inheritance-identity.service.js';
 import { otherClaimOf } from './case-records.service.js';
-import { signerOf } from './decision-views.js';
+import { signerOf } from '../claims/signer-of.js';
 import { ExecutorNameService } from './executor-name.service.js';
 import { contactOf, identityView } from './identity-view.js';
 

@@ -2,11 +2,13 @@
 import {
   type ClaimQueryResponse,
   MAX_JOINS_PER_RESPONSE,
+  confirmedNames,
   disputeOf,
   findLaterClaim,
+  isDeclined,
 } from '@wardkeep/protocol/internal';
 import type { KnownFacts, ClaimSnapshot } from '../claims/status/claim-snapshot.js';
-import { inheritanceFactsOf, laterChecksOf } from './inheritance-facts.js';
+import { inheritanceFactsOf, laterChecksOf, nameFactsOf } from './inheritance-facts.js';
 
 /** Whether a session key belongs to an heir who joined the claim. */
 export const hasJoined = (facts: KnownFacts, key: string): boolean =>
@@ -23,14 +25,24 @@ export function heirsProgressOf(snapshot: ClaimSnapshot, now: number): NonNullab
     matches,
     laterChecks: laterChecksOf(snapshot),
   };
+  const matchedAt = new Map(facts.kindStatements.map((row) => [row.id, row.received_at]));
+  const matching = { matches, matchedAt, ballot: ballots.at(-1) ?? ballots[0] };
+  // A further name can bring further items, so guardians are then asked to match again.
+  const namedAt = [...confirmedNames(nameFactsOf(snapshot)).values()];
   const progress = backups.flatMap((backup) => {
-    const { row, state, isClaimable } = backup;
+    const { row, state, isClaimable, backupId, terms, enrolledAt } = backup;
     if (state.heirs === undefined || !isClaimable) return [];
     const { refusal } = state.heirs;
     const { at = null, joined = null, together = null } = refusal?.details ?? {};
     const about = { backupId: row.backup_id, committedAt: row.committed_at ?? 0 };
     const later = findLaterClaim(backup, decided, membership);
-    return [{ ...about, missing: refusal?.code ?? null, at, joined, together, ...later, ...disputeOf([backup], now) }];
+    const isLeftOut =
+      refusal?.code === 'NOT_MATCHED' &&
+      later === null &&
+      terms !== null &&
+      isDeclined({ ...matching, backupId, terms, foundAt: Math.max(enrolledAt, ...namedAt) });
+    const notes = { ...later, ...(isLeftOut && { isDeclined: true }), ...disputeOf([backup], now) };
+    return [{ ...about, missing: refusal?.code ?? null, at, joined, together, ...notes }];
   });
   const own = progress.filter((each) => each.missing !== 'EXECUTOR_NOT_NAMED' || 'claimAgainAt' in each);
   // Unmatched backups and relayed joins may be planted, so they come last.

@@ -31,6 +31,7 @@ import { hasJoined, heirsProgressOf } from '../inheritance/claim-progress.js';
 import { FederationService } from '../membership/federation.service.js';
 import { QuorumReadService } from '../replication/quorum-read.service.js';
 import { ClaimedItemsService } from './claimed-items.service.js';
+import { EstateReleasesService } from './estate/estate-releases.service.js';
 import { PageCutter } from './page-cutter.js';
 import { isInterrupted, shownDispute, shownItems, shownVoidingCause } from './shown-items.js';
 import { UnavailableBackupsService } from './unavailable-backups.service.js';
@@ -48,6 +49,7 @@ export class ClaimQueryService {
     private readonly evidence: EvidenceRepository,
     private readonly claimStatus: ClaimStatusService,
     private readonly quorumRead: QuorumReadService,
+    private readonly releases: EstateReleasesService,
     private readonly unavailable: UnavailableBackupsService,
     private readonly items: ClaimedItemsService,
   ) {}
@@ -106,7 +108,7 @@ export class ClaimQueryService {
       ...expired,
       ...cutter.cut(lost),
     ];
-    const heirs = claimRules(claim.kind).isForHeirs && (await this.describeHeirs(snapshot, cutter));
+    const heirs = claimRules(claim.kind).isForHeirs && (await this.describeHeirs(snapshot, cutter, signerKey));
     // A further page shows that other owners exist.
     const nextPage = cutter.findNext(mayLearnOfLosses(claim.kind, state, this.clock.now()) ? snapshot.nextFrom : null);
     const [voidedBy, forgottenAt] = [shownVoidingCause(snapshot, this.clock.now()), findForgottenAt(membership)];
@@ -140,10 +142,15 @@ export class ClaimQueryService {
     return isInterrupted(snapshot) ? this.claimStatus.get(this.db, claimId) : snapshot;
   }
 
-  private async describeHeirs(snapshot: ClaimSnapshot, cutter: PageCutter): Promise<ClaimQueryResponse['heirs']> {
+  private async describeHeirs(
+    snapshot: ClaimSnapshot,
+    cutter: PageCutter,
+    signerKey: string,
+  ): Promise<ClaimQueryResponse['heirs']> {
     const unconfirmedNames = await this.unavailable.listUnconfirmedNames(snapshot);
     const { joins, backups } = heirsProgressOf(snapshot, this.clock.now());
-    return { joins, backups: cutter.cut(backups), ...(unconfirmedNames.length > 0 && { unconfirmedNames }) };
+    const shown = await this.releases.addTo(cutter.cut(backups), snapshot, signerKey);
+    return { joins, backups: shown, ...(unconfirmedNames.length > 0 && { unconfirmedNames }) };
   }
 
   /** Backups can extend a claim's lifetime. Before the delay ends, the real expiry would reveal that one exists. */

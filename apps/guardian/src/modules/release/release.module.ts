@@ -17,6 +17,9 @@ import { CarriedPolicyService } from './carried-policy.service.js';
 import { ClaimQueryController } from './claim-query.controller.js';
 import { ClaimQueryService } from './claim-query.service.js';
 import { ClaimedItemsService } from './claimed-items.service.js';
+import { EstateRecordController } from './estate/estate-record.controller.js';
+import { EstateRecordService } from './estate/estate-record.service.js';
+import { EstateReleasesService } from './estate/estate-releases.service.js';
 import { HeldPartsService } from './held-parts.service.js';
 import { PathCommitmentsService } from './path-commitments.service.js';
 import { RecoveredItemsService } from './recovered-items.service.js';
@@ -31,7 +34,7 @@ import { UnavailableBackupsService } from './unavailable-backups.service.js';
 /** Everything after approval: guesses at the memorable information, and the release of parts. */
 @Module({
   imports: [BackupsModule, ClaimsModule, InheritanceModule, ReplicationModule],
-  controllers: [AttemptsController, ClaimQueryController, ReleasesController],
+  controllers: [AttemptsController, ClaimQueryController, EstateRecordController, ReleasesController],
   providers: [
     GuessCounterService,
     UnavailableBackupsService,
@@ -40,6 +43,8 @@ import { UnavailableBackupsService } from './unavailable-backups.service.js';
     CarriedPolicyService,
     RecoveredItemsService,
     ClaimQueryService,
+    EstateRecordService,
+    EstateReleasesService,
     ClaimedItemsService,
     EvaluationService,
     GuessCounterRepository,

@@ -8,5 +8,9 @@ import type { ClaimSummary } from './claim-summary.js';
 export function mayBeBlockedByRejection(claim: Pick<ClaimSummary, 'status' | 'rejections' | 'heirs'>): boolean {
   const { status, rejections, heirs } = claim;
   const isApproved = status === 'approved' || status === 'released';
-  return isApproved && rejections.length > 0 && (heirs ?? []).some(({ missing }) => missing === 'NOT_MATCHED');
+  return (
+    isApproved &&
+    rejections.length > 0 &&
+    (heirs ?? []).some(({ missing, isDeclined }) => missing === 'NOT_MATCHED' && isDeclined !== true)
+  );
 }

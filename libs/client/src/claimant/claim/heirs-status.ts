@@ -69,19 +69,34 @@ export function heirsIn(
   return groupByAgreement(all, ({ backupId }) => backupId)
     .filter(({ indexes }) => size.hasRecoverQuorum(indexes))
     .flatMap(({ value: { backupId }, values }) => {
-      const views = [...values].map(([index, value]) => ({ index, value }));
+      const views = [...values].map(([index, value]) => ({ index: parseGuardianIndex(index), value }));
       const [most] = groupByAgreement(views, ({ missing }) => missing ?? '');
       if (most === undefined) return [];
       const { missing, joined, together } = most.value;
       const dates = views.flatMap(({ value }) => value.at ?? []);
       const times = views.map(({ value }) => value.committedAt);
       const at = thresholdTime(dates, size.approvalThreshold);
+      const declining = views.flatMap(({ index, value }) => (value.isDeclined === true ? index : []));
       const notes = {
         ...claimAgainIn(values, size),
+        ...releaseToOtherIn(views, size),
+        ...(missing === 'NOT_MATCHED' && size.hasRecoverQuorum(declining) && { isDeclined: true }),
         ...(missing === 'CLAIM_VETOED' && disputeIn(values.values(), size)),
       };
       return [{ backupId, committedAt: median(times), missing, at, joined, together, ...notes }];
     });
+}
+
+/** When another claim got the item, if t guardians say that one did. */
+function releaseToOtherIn(
+  views: readonly { readonly index: GuardianIndex; readonly value: HeirsBackup }[],
+  size: SealedConfig['size'],
+): Pick<HeirsBackup, 'releasedToOtherAt'> {
+  const dated = views.flatMap(({ index, value: { releasedToOtherAt: at } }) =>
+    at === undefined ? [] : [{ index, at }],
+  );
+  if (!size.hasRecoverQuorum(dated.map(({ index }) => index))) return {};
+  return { releasedToOtherAt: median(dated.map(({ at }) => at)) };
 }
 
 const MINUTE_MS = 60_000;

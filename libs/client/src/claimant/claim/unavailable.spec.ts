@@ -72,6 +72,18 @@ describe('when guardians cannot offer a backup', () => {
     expect((await claimStatus(device())).unconfirmedNames).toEqual([0, 2]);
   });
 
+  it.each([{ isDeclined: true }, { releasedToOtherAt: 5 }])(
+    'reports %j of an item only if t guardians do',
+    async (note) => {
+      const item = { backupId, committedAt: 1, missing: 'NOT_MATCHED', at: null, joined: null, together: null };
+      const told = (more: object) => ({ backups: [], heirs: { joins: [], backups: [{ ...item, ...more }] } });
+      respond('queryClaim', t - 1, told(note), told({}));
+      expect((await claimStatus(device())).heirs).toEqual([item]);
+      respond('queryClaim', t, told(note), told({}));
+      expect((await claimStatus(device())).heirs).toEqual([{ ...item, ...note }]);
+    },
+  );
+
   it('gives the time for a new claim only if t guardians do, rounded up to the minute', async () => {
     const item = { backupId, committedAt: 1, missing: 'EXECUTOR_NOT_NAMED', at: null, joined: null, together: null };
     const told = (more: object) => ({ backups: [], heirs: { joins: [], backups: [{ ...item, ...more }] } });

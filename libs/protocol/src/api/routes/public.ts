@@ -1,6 +1,7 @@
 /** The routes that the client library calls for owners and claimants. This table is part of every wallet's bundle. */
 import { LIMITS } from '../../limits.js';
 import { kemKeysRequest, kemKeysResponse } from '../../membership/kem-keys.js';
+import { estateRecordBody, estateRecordResponse } from '../estate.js';
 import { FRAME_TYPE, JSON_TYPE } from '../frame.js';
 import {
   checkInviteRequest,
@@ -167,6 +168,14 @@ export const PUBLIC_API = {
     access: CLAIMANT,
     body: claimQueryBody,
     response: claimQueryResponse,
+  },
+  estateRecord: {
+    method: 'POST',
+    path: '/v1/claims/estate-record',
+    summary: 'Get the record of an estate',
+    access: CLAIMANT,
+    body: estateRecordBody,
+    response: estateRecordResponse,
   },
   ticket: {
     method: 'POST',

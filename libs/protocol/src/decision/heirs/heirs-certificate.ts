@@ -116,6 +116,18 @@ export function heirsCertificate(facts: CertificateFacts): Verdict<MissingCode, 
   return { allowed: true, certificate, hasStandIn, heir: persons.get(claimId) ?? null };
 }
 
+/** The participants, by claim or join id, who count as a backup's heirs, even if too few have joined for a certificate. */
+export function identifiedHeirs(facts: CertificateFacts): string[] {
+  const { claimId, ballot, terms } = facts;
+  const { needed, barred } = approvalsForHeirs(terms, ballot.config);
+  const complete = [...tallyBallot(ballot, claimId).approvals.values()]
+    .flatMap((approval) => matchedApprovalOf(approval, facts, barred))
+    .filter(({ match }) => hasSeen(match, terms));
+  if (complete.length < needed || !complete.some(({ approval }) => isMoreThanCopy(approval, facts.laterChecks)))
+    return [];
+  return terms.asksNamed ? [...personsIn(complete, needed, terms).keys()] : [claimId];
+}
+
 /** An approval whose guardian has also matched the backup. */
 interface MatchedApproval {
   readonly approval: Approval;

@@ -1,4 +1,5 @@
 import {
+  areAllDeclined,
   backupsNeedingNewClaim,
   type ClaimantFacts,
   type ClaimantItem,
@@ -56,6 +57,7 @@ export function claimantFactsOf(snapshot: ClaimSnapshot, now: number): ClaimantF
     voidings: voidingsOf(facts.votes, snapshot.membership),
     voidedBy: shownVoidingCause(snapshot, now),
     needsNewClaim: backupsNeedingNewClaim(state, snapshot.backups).length > 0,
+    isDeclined: isApproved && claim.kind === 'inheritance' && areAllDeclined(heirsProgressOf(snapshot, now).backups),
     hasOverride: facts.overrides.length > 0,
     ...shownDispute(snapshot, now),
     items: [...items.values()].slice(0, LIMITS.backupsPerClaim),
