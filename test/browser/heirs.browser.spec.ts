@@ -214,7 +214,7 @@ describe('when two beneficiaries without a letter claim items with different phr
     await expectText('Try it on item 3');
   });
 
-  it('opens each item with its own phrase, and gives a receipt', async () => {
+  it('opens each item with its own phrase, and gives the record of the estate', async () => {
     await typePhrase(PHRASE.toUpperCase());
     await press('Open 2 items');
     await expectText('That doesn’t open item 3');
@@ -227,9 +227,10 @@ describe('when two beneficiaries without a letter claim items with different phr
     await heading('shed');
     expect(await page.getByLabel('Secret phrase').count()).toBe(0);
     expect(await page.getByText(/wallet seed|renewed/).count()).toBe(0);
-    await page.getByText('Receipt', { exact: true }).click();
+    await page.getByText('Record of the estate').click();
     await expectText(/Keller, born/);
-    await expectText('Guardian 1 and Guardian 2');
+    await expectText('Guardian 2 approved.');
+    await heading('Item 3: shed');
     await page.getByRole('link', { name: 'I have saved everything' }).click();
     await expect(page.getByRole('dialog')).toBeVisible();
   });

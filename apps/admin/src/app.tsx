@@ -22,6 +22,7 @@ const RestorePage = lazy(() => import('./modules/share-files/restore-page.js'));
 const RestoreReviewPage = lazy(() => import('./modules/share-files/restore-review-page.js'));
 const InboxPage = lazy(() => import('./modules/cases/inbox-page.js'));
 const CasePage = lazy(() => import('./modules/cases/case-page.js'));
+const EstatePage = lazy(() => import('./modules/cases/inheritance/estate-page.js'));
 const WaitingCase = lazy(() => import('./modules/cases/waiting-case.js'));
 const FindPage = lazy(() => import('./modules/cases/find-page.js'));
 const ErasuresPage = lazy(() => import('./modules/erasures/erasures-page.js'));
@@ -76,6 +77,7 @@ function Screens({ onRestore }: { readonly onRestore: (code: string) => void }):
         <Route path="/" element={<Start />} />
         <Route path="/cases" element={<InboxPage />} />
         <Route path="/cases/:claimId" element={<CasePage />} />
+        <Route path="/cases/:claimId/estate" element={<EstatePage />} />
         <Route path="/waiting" element={<WaitingCase />} />
         <Route path="/find" element={<FindPage />} />
         <Route path="/erasures" element={<ErasuresPage />} />

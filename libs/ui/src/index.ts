@@ -1,5 +1,6 @@
 /** Components, theme and translations shared by the web apps. */
 export { AppProviders } from './app-providers.js';
+export { EstateSheet } from './estate/estate-sheet.js';
 export { Boundary } from './feedback/boundary.js';
 export { EmptyState } from './feedback/empty-state.js';
 export { errorCode, errorDetail } from './feedback/error-code.js';

@@ -204,6 +204,11 @@ describe('when an heir claims', () => {
     expect(readFileSync(json.secrets[0].file, 'utf8')).toBe('legal winner thank year');
   });
 
+  it('prints the record of the estate, with one release however often the item was opened', async () => {
+    const record = await mustSucceed('claim', 'record', ...state('laptop'));
+    expect(record.items).toMatchObject([{ state: 'ready', releases: [{ claim: 'this', isComplete: true }] }]);
+  });
+
   it('lets a guardian put the claim on hold', async () => {
     const held = await mustSucceed('case', 'hold', claimId, '--reason', 'The son calls back on Monday', ...dir(3));
     expect(held.case.heirs.holds).toMatchObject([{ guardian: 3, reason: 'The son calls back on Monday' }]);

@@ -5,6 +5,7 @@ import { CONDITIONS_OPTION } from '../backups/choose-conditions.command.js';
 import { CliError } from '../command/cli-error.js';
 import { defineCommand, failingWith, type Session } from '../command/define-command.js';
 import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';
+import { defineRecord } from '../inheritance/estate-record.command.js';
 import { defineJoin } from '../inheritance/join-claim.command.js';
 import { runRecover } from '../release/recover.js';
 import { findWaitError, statusAndSend, waitForRelease } from '../release/wait-for-release.js';
@@ -94,6 +95,7 @@ export function addClaimCommands(program: Command, session: Session): void {
     run: runRecover,
   });
 
+  defineRecord(group, session);
   defineWithdraw(group, session);
 }
 

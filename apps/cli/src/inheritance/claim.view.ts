@@ -17,6 +17,9 @@ const MISSING: Readonly<Record<string, string>> = Object.freeze({
   CLAIM_EXPIRED: 'the backup was not collected in time',
 });
 
+const DECLINED =
+  'the guardians have checked it, and have not confirmed you as its heir; if that is a mistake, call them';
+
 /** Falls back to the code itself, which may come from a newer node. */
 export function describeMissing(code: string, claimAgainAt?: number): string {
   const missing = MISSING[code] ?? code;
@@ -33,7 +36,13 @@ const isClaimants = ({ missing, claimAgainAt }: HeirsBackupStatus): boolean =>
 
 /** One line for each of the claimant's backups, with the unmet condition and its date. The rest share a line per reason. */
 export function heirsLines(heirs: readonly HeirsBackupStatus[], isDateUnknown = false): string[] {
-  const reasons = new Set(heirs.filter((each) => !isClaimants(each)).flatMap(({ missing }) => missing ?? []));
+  const reasons = new Set(
+    heirs
+      .filter((each) => !isClaimants(each))
+      .flatMap(({ missing, isDeclined }) =>
+        isDeclined === true ? DECLINED : missing === null ? [] : describeMissing(missing),
+      ),
+  );
   const own = heirs
     .filter(isClaimants)
     .map(({ backupId, committedAt, missing, at, joined, together, claimAgainAt, dispute }) => {
@@ -45,7 +54,12 @@ export function heirsLines(heirs: readonly HeirsBackupStatus[], isDateUnknown = 
     });
   return [
     ...own,
-    ...[...reasons].map((code) => `At least one backup is not listed, because ${describeMissing(code)}.`),
+    ...heirs.flatMap(({ backupId, releasedToOtherAt: at }) =>
+      at === undefined
+        ? []
+        : `Backup ${backupId} was already released under another claim, ${formatTime(at)}. To see to whom: wardkeep claim record`,
+    ),
+    ...[...reasons].map((reason) => `At least one backup is not listed, because ${reason}.`),
   ];
 }
 

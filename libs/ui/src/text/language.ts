@@ -38,7 +38,12 @@ export async function setLanguage(language: Language): Promise<void> {
 
 /** Initializes i18next with the namespaces `app` and `ui`. Resolves once the preferred language has loaded. */
 export async function startMessages({ en: english, es, parts = {} }: Messages): Promise<i18n> {
-  const fetchers: Record<string, FetchMessages> = { 'es/app': es, 'es/ui': () => import('../messages/es.json') };
+  const fetchers: Record<string, FetchMessages> = {
+    'es/app': es,
+    'es/ui': () => import('../messages/es.json'),
+    'en/estate': () => import('../messages/estate.en.json'),
+    'es/estate': () => import('../messages/estate.es.json'),
+  };
   for (const [part, languages] of Object.entries(parts))
     for (const [language, fetch] of Object.entries(languages)) fetchers[`${language}/${part}`] = fetch;
   const fetching: BackendModule = {

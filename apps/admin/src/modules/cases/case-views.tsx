@@ -21,6 +21,7 @@ import { CaseWills } from './case-wills.js';
 import { Fold } from './fold.js';
 import { BouncePanel } from './inheritance/bounce-panel.js';
 import { Checklist } from './inheritance/checklist.js';
+import { EstateLink } from './inheritance/estate-link.js';
 import { HeirsSteps } from './inheritance/heirs-steps.js';
 import { HoldPanel } from './inheritance/hold-panel.js';
 import { MatchPanel } from './inheritance/match-panel.js';
@@ -74,6 +75,7 @@ export function CaseOverview({ caseView, mayAct }: Props): React.JSX.Element {
         <CaseOverrides caseView={caseView} />
         <Fold label={t('screens.more')} isOpen={caseView.ownDecision === null}>
           <ScreenLink to="backups" label={t('backup.title')} />
+          <EstateLink caseView={caseView} />
           <ScreenLink to="hold" label={t(hasBounces(caseView) ? 'screens.hold' : 'hold.title')} />
           <CaseActions caseView={caseView} />
         </Fold>

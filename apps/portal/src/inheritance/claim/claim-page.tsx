@@ -57,6 +57,7 @@ function ClaimOfHeirs(props: {
   const isComplete = (stage === 'waiting' || stage === 'open') && items.every((item) => item.isComplete);
   return (
     <StatusPage
+      claimId={claimId}
       status={status}
       report={report}
       federation={federation}

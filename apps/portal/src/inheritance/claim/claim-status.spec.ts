@@ -82,6 +82,16 @@ describe('when a claim is approved', () => {
     expect(stageAndConditions(approved([['NOT_MATCHED'], ['DELAY_NOT_OVER', 200]]))[0]).toBe('waiting');
   });
 
+  it.each([
+    [[], 'not-named'],
+    [['NOT_MATCHED'], 'confirming'],
+    [['CLAIM_VETOED'], 'vetoed'],
+  ])('with an item that guardians have declined and %j is %s', (...[others, stage]) => {
+    const given = approved(others.map((code) => [code]));
+    const declined = { backupId: 'declined', committedAt: 9, missing: 'NOT_MATCHED', at: null, isDeclined: true };
+    expect(heirsStatus({ ...given, heirs: [...given.heirs!, declined as never] }, NOW).stage).toBe(stage);
+  });
+
   it('numbers the claimant’s items without gaps, and counts any that can be opened or claimed later as his', () => {
     const backups = [{ backupId: '3', status: 'releasable' }];
     const given = approved([['NOT_MATCHED'], ['HELD', 200], ['EXECUTOR_NOT_NAMED'], ['NOT_MATCHED']], { backups });

@@ -125,10 +125,15 @@ function stageOf(report: HeirsReport, items: readonly Item[]): Stage {
   if (items.some(({ condition }) => condition === 'READY')) return 'open';
   if (approvals.length < approvalsNeeded) return evidence?.admittedBy.length === 0 ? 'talk' : 'votes';
   if (report.outlook === 'unknown') return 'unknown';
-  const found = Object.entries(STAGE_BY_CONDITION).find(([code]) => items.some(({ condition }) => condition === code));
+  // An item that guardians have declined is no reason to wait, and must not hide what has become of the others.
+  const undeclined = items.filter(({ isDeclined }) => isDeclined !== true);
+  const found = Object.entries(STAGE_BY_CONDITION).find(([code]) =>
+    undeclined.some(({ condition }) => condition === code),
+  );
   if (found !== undefined) return found[1];
   if (report.unconfirmedNames !== undefined) return 'name-unconfirmed';
   if (report.unavailable !== undefined) return 'unavailable';
+  if (items.length > 0) return 'not-named';
   // An empty list proves nothing while too few guardians respond.
   return guardians.filter(({ outcome }) => outcome === 'ok').length < approvalsNeeded ? 'unknown' : 'nothing-found';
 }

@@ -8,7 +8,7 @@ import OpenPage from './open-page.js';
 
 export default function HeirsPages(): React.JSX.Element {
   // Loads the messages that these pages need.
-  useTranslation(['heirs', 'later']);
+  useTranslation(['heirs', 'later', 'estate']);
   return (
     <Routes>
       <Route index element={<OpenPage />} />

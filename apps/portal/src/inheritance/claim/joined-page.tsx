@@ -34,6 +34,7 @@ export default function JoinedPage(): React.JSX.Element {
   return (
     <StatusPage
       hasJoined
+      claimId={claimId}
       status={heirsStatus(report, reportedAt(status))}
       report={report}
       federation={federation}

@@ -2,15 +2,15 @@ import { Button, Stack, Text } from '@mantine/core';
 import type { ClaimStatusReport } from '@wardkeep/client/internal';
 import type { FederationView } from '@wardkeep/client/browser';
 import type { BackupSecret } from '@wardkeep/protocol/internal';
-import { Hint, Icon, LeaveQuestion, Page, SectionCard, useFormat, useSaving, readableIdentity } from '@wardkeep/ui';
-import { type ReactNode, useRef, useState } from 'react';
+import { Hint, Icon, LeaveQuestion, Page, SectionCard, useFormat, useSaving } from '@wardkeep/ui';
+import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { asText, SecretCard, useWipeOnUnmount } from '../../recovery/secret-card.js';
 import { ShiftedSeedNotice } from '../../recovery/shifted-seed-notice.js';
 import { titleOf } from '../../recovery/secret-display.js';
-import { Facts } from '../../shell/facts.js';
 import { isClaimants, type Item } from './claim-status.js';
+import { EstateRecord, ReleasedNotice } from './estate-record.js';
 import { GuardianList } from './guardian-list.js';
 import { ItemList } from './item-list.js';
 import { hasWallet, SeedGuide } from './seed-guide.js';
@@ -86,74 +86,17 @@ function Secrets(props: {
   );
 }
 
-interface ReceiptProps {
+/** The inherited secrets and what to do with them. Leaving the page asks for confirmation and then wipes them. */
+export function OpenedPage(props: {
   readonly opened: readonly OpenedItem[];
   readonly federation: FederationView;
   readonly report: ClaimStatusReport;
-}
-
-/** A printable record for the estate: who received what, and who approved. It contains no secret. */
-function Receipt({ opened, federation, report }: ReceiptProps): React.JSX.Element {
+  readonly items: readonly Item[];
+  /** The form for items that are still closed. */
+  readonly children: ReactNode;
+}): React.JSX.Element {
   const { t } = useTranslation();
-  const saving = useSaving();
   const format = useFormat();
-  const facts = useRef<HTMLDivElement>(null);
-  const { sent, approvals, words } = report;
-  const names = federation.guardians.filter(({ index }) => approvals.some((each) => each === index));
-  const lines = opened.map(({ manifestId, label, secrets, createdAt, openedAt }) => (
-    <div key={manifestId}>
-      {t('left.line', {
-        labels: format.list(secrets.map((secret) => titleOf(secret, { label, secrets }, false))),
-        saved: format.date(createdAt),
-        opened: format.time(openedAt),
-      })}
-    </div>
-  ));
-  return (
-    <details className="ward-details">
-      <summary>{t('left.receipt')}</summary>
-      <Stack gap="md">
-        <Text size="sm">{t('left.receiptText')}</Text>
-        <div ref={facts}>
-          <Facts
-            facts={[
-              [t('left.of'), sent ? readableIdentity(sent) : ''],
-              [t('left.to'), sent?.heir ? readableIdentity(sent.heir) : ''],
-              [t('left.what'), lines],
-              [t('left.approvedBy'), format.list(names.map(({ name }) => name))],
-              [t('left.federation'), federation.name],
-              [
-                t('heirs.words'),
-                <span key="words" translate="no">
-                  {words.join(' ')}
-                </span>,
-              ],
-            ]}
-          />
-        </div>
-        <Button
-          className="ward-no-print"
-          variant="default"
-          leftSection={<Icon name="print" />}
-          onClick={() => saving.print(facts.current?.innerText)}
-        >
-          {t('left.print')}
-        </Button>
-        {saving.notice}
-      </Stack>
-    </details>
-  );
-}
-
-/** The inherited secrets and what to do with them. Leaving the page asks for confirmation and then wipes them. */
-export function OpenedPage(
-  props: ReceiptProps & {
-    readonly items: readonly Item[];
-    /** The form for items that are still closed. */
-    readonly children: ReactNode;
-  },
-): React.JSX.Element {
-  const { t } = useTranslation();
   const { opened, items, federation, report, children } = props;
   const [taken, setTaken] = useState<ReadonlySet<BackupSecret>>(new Set());
   const [kept, setKept] = useState<ReadonlySet<BackupSecret>>(new Set());
@@ -161,6 +104,9 @@ export function OpenedPage(
   const hidden = secrets.filter((secret) => !isMessage(secret));
   const openIds = new Set(opened.map(({ backupId }) => backupId));
   const others = items.filter(({ backupId }) => !openIds.has(backupId));
+  const contents = opened.map(
+    (item) => [item.backupId, format.list(item.secrets.map((secret) => titleOf(secret, item, false)))] as const,
+  );
   const show = (item: OpenedItem): React.JSX.Element => (
     <Secrets
       key={item.manifestId}
@@ -179,6 +125,7 @@ export function OpenedPage(
           </Text>
           <Text c="dimmed">{t('left.text')}</Text>
         </div>
+        <ReleasedNotice claimId={report.claimId} items={items} />
         {children}
         {opened.filter((item) => !hasWallet(item.secrets)).map(show)}
         {secrets.some(({ kind }) => DOCUMENTS.has(kind)) ? <Hint>{t('left.notLegal')}</Hint> : null}
@@ -188,7 +135,7 @@ export function OpenedPage(
         <UnconfirmedNames report={report} names={[]} />
         <GuardianList federation={federation} />
       </Stack>
-      <Receipt opened={opened} federation={federation} report={report} />
+      <EstateRecord claimId={report.claimId} items={items} contents={new Map(contents)} />
       <Button
         className="ward-no-print"
         size="lg"

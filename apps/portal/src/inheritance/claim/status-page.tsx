@@ -11,6 +11,7 @@ import { UnavailableNotice } from '../../recovery/unavailable-notice.js';
 import { useDisputeStep } from '../../recovery/use-dispute-step.js';
 import { StorageWarning } from '../../shell/storage-warning.js';
 import { type HeirsReport, isMeeting, type Stage, type Status } from './claim-status.js';
+import { EstateRecord, ReleasedNotice } from './estate-record.js';
 import { GuardianList } from './guardian-list.js';
 import { ItemList } from './item-list.js';
 import { PhraseWarning } from './phrase-warning.js';
@@ -23,6 +24,7 @@ const DIFFERS_IF_JOINED: ReadonlySet<Stage> = new Set(['votes', 'waiting', 'open
 
 /** The page of a claim that this device opened or joined. The guardians' contacts are on it at every stage. */
 export function StatusPage(props: {
+  readonly claimId: string;
   readonly status: Status;
   readonly report: HeirsReport | undefined;
   readonly federation: FederationView;
@@ -39,7 +41,7 @@ export function StatusPage(props: {
   const { t } = useTranslation();
   const format = useFormat();
   const disputeStep = useDisputeStep('inheritance');
-  const { status, report, federation, words, names = [], hasJoined = false, top, children } = props;
+  const { claimId, status, report, federation, words, names = [], hasJoined = false, top, children } = props;
   const { stage, items, isLive } = status;
   const facts = {
     needed: report?.approvalsNeeded,
@@ -53,12 +55,14 @@ export function StatusPage(props: {
   const showsWords = isMeeting(stage) || stage === 'missing' || (hasJoined && stage === 'confirming');
   const listed = canOpen ? items.filter(({ condition }) => condition !== 'READY') : items;
   const awaited = items.some(({ condition }) => condition === 'DATE_UNKNOWN') ? report?.awaitedGuardians : undefined;
+  const isApproved = report !== undefined && report.approvals.length >= report.approvalsNeeded;
   const now = useNow(60_000);
   const [first, ...further] = names;
   const hasOtherName = first !== undefined && further.some((name) => !mayShareMeeting(first, name, now));
   return (
     <Page key={stage} title={t(`heirs.titles.${stage}`)} text={t(text, facts)}>
       <UnavailableNotice backups={report?.unavailable} />
+      <ReleasedNotice claimId={claimId} items={items} />
       {top}
       <PauseNotice report={report} />
       <VoidedNotice report={report} />
@@ -75,7 +79,10 @@ export function StatusPage(props: {
         </SectionCard>
       ) : null}
       {isLive && !canOpen && stage !== 'unknown' ? <StorageWarning /> : null}
-      <div>{children}</div>
+      <div>
+        {isApproved ? <EstateRecord claimId={claimId} items={items} /> : null}
+        {children}
+      </div>
     </Page>
   );
 }

@@ -53,8 +53,10 @@ const ENDS_FOR_HEIRS = ['CLAIM_VETOED', 'CLAIM_EXPIRED', 'EXECUTOR_NOT_NAMED'];
 const ENDS_FOR_WILLS = ['taken-over', 'vetoed', 'deleted', 'expired'];
 
 function isAnyPending({ backups, wills = [], heirs, unconfirmedNames }: Report): boolean {
-  const isPending = ({ missing, backupId }: HeirsBackupStatus): boolean =>
-    missing === null ? backups.every((each) => each.backupId !== backupId) : !ENDS_FOR_HEIRS.includes(missing);
+  const isPending = ({ missing, backupId, isDeclined }: HeirsBackupStatus): boolean =>
+    missing === null
+      ? backups.every((each) => each.backupId !== backupId)
+      : isDeclined !== true && !ENDS_FOR_HEIRS.includes(missing);
   return (
     unconfirmedNames !== undefined ||
     backups.some(({ status }) => status === 'waiting') ||

@@ -82,6 +82,7 @@ describe('the outlook of a claim', () => {
     ['unknown', 'the silent guardian may make up for damage', damaged, [HOLDS, HOLDS, NOTHING]],
     ['lost', 'no guardian can make up for it', damaged, [HOLDS, HOLDS, NOTHING, NOTHING]],
     ['waiting', 'heirs are not matched yet', { heirs: [{ missing: 'NOT_MATCHED' }] }],
+    ['stopped', 'guardians have declined to match', { heirs: [{ missing: 'NOT_MATCHED', isDeclined: true }] }],
     ['stopped', 'the heir is not named', { heirs: [{ missing: 'EXECUTOR_NOT_NAMED' }] }],
     ['finished', 'her only will has moved', { wills: [{ status: 'taken-over' }] }],
   ])('is %s if %s', (...[outlook, , report, given = ALL, resumable = []]) => {
