@@ -54,6 +54,8 @@ export class SqliteConnection {
     } catch (cause) {
       throw openError(cause);
     }
+    // On macOS a plain fsync leaves commits and checkpoints in the drive's cache. Other systems ignore this.
+    this.#raw.exec('PRAGMA fullfsync = ON');
   }
 
   get isOpen(): boolean {

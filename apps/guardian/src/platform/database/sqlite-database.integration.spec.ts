@@ -35,6 +35,12 @@ describe('SqliteDatabase', () => {
     await database.close();
   });
 
+  it('asks macOS to flush the drive’s cache, on every connection that can write', () => {
+    const connection = new SqliteConnection(join(folder, 'full-sync.db'));
+    expect(connection.pragma('fullfsync')).toBe(1);
+    connection.close();
+  });
+
   it('uses WAL mode with a full sync at every commit', async () => {
     const path = join(folder, 'flush.db');
     await migrate({ provider: 'sqlite', path });
