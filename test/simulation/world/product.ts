@@ -55,6 +55,7 @@ Listeners.prototype.open = async function (this: { config: { folder: string }; h
 // A guardian replaces these two on its own providers once it has started. Until then nothing may reach a real network.
 HttpPeerTransport.prototype.send = () => Promise.reject(new PeerUnreachableError('CONNECTION_FAILED', 'not connected'));
 SmtpClient.prototype.send = () => Promise.reject(new Error('not connected'));
+SmtpClient.prototype.verify = () => Promise.resolve();
 
 /** While `offerSuite2` is false, new cards are like those of a stored suite 1 federation. */
 export const cards = { offerSuite2: true };

@@ -191,7 +191,7 @@ export const CONDITIONS: Readonly<Record<ConditionId, ConditionDefinition>> = {
     clearAfterMinutes: 0,
   },
   ...COPY_CONDITIONS,
-  /** An email, push message or webhook has failed and is still queued after an hour. Alerts about this condition do not count. */
+  /** An email, push message or webhook has failed and is still queued after an hour, or the daily login to the mail server fails. Alerts about this condition do not count. */
   'undelivered-notifications': {
     severity: 'warning',
     scope: 'node',

@@ -37,6 +37,7 @@ import { ConditionsService } from './conditions.service.js';
 import { DeliveryCheckService } from './delivery-check.service.js';
 import { DirectAlertWorker } from './direct-alert.worker.js';
 import { FederationCheckService } from './federation-check.service.js';
+import { MailLoginWorker } from './mail-login.worker.js';
 import { MachineCheckService } from './machine-check.service.js';
 import { StorageCheckService } from './storage-check.service.js';
 import { SurvivalCheckService } from './survival-check.service.js';
@@ -81,6 +82,7 @@ const providersFor = (checks: Type<ConditionCheck>[]): Provider[] => [
       DeliveryCheckService,
     ]),
     AlertSecretsWorker,
+    MailLoginWorker,
   ],
   exports: [ConditionsService],
 })

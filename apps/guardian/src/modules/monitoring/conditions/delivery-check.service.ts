@@ -67,6 +67,7 @@ export class DeliveryCheckService implements ConditionCheck {
         : [
             `Failing for over an hour: ${String(mail)} by email, ${String(push)} by push, ${String(webhook)} by webhook, ${String(ntfy)} by ntfy.`,
           ]),
+      ...((await this.mail.findLoginError()) === null ? [] : ['The daily login to the mail server has failed.']),
       ...(mail > 0 && !hasServer ? ['This node has no mail server, so only other guardians can email owners.'] : []),
       ...((await this.webhook.find())?.disabledAt === undefined
         ? []

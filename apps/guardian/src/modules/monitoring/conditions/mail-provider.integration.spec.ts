@@ -18,6 +18,7 @@ it('keeps sending through a provider that can drop warnings, and alerts the oper
   const node = nodes.nodes[0]!;
   // Replaced first, so that nothing can connect to the provider.
   const send = jest.spyOn(node.get(SmtpClient), 'send').mockResolvedValue();
+  jest.spyOn(node.get(SmtpClient), 'verify').mockResolvedValue();
   await node.admin('POST', '/operators', { name: 'ann', role: 'admin', password: 'correct horse battery' });
   await node.get(Database).write((tx) => node.get(OperatorsRepository).setMail(tx, 'ann', 'ann@example.org'));
   const raisedWith = async (host: string) => {

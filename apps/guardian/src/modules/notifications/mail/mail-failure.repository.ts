@@ -6,13 +6,16 @@ import { SettingsRepository } from '../../../platform/settings/settings.reposito
 
 const rejections = z.object({ rejected: z.int(), lastRejection: z.object({ at: z.int(), error: z.string() }) });
 
+/** `login` is the daily check, which belongs to no queue. */
+type Attempt = MailQueueName | 'login';
+
 /** The failures of each mail queue, and rejected push messages. They outlive the messages, which expire or become obsolete. */
 @Injectable()
 export class MailFailureRepository {
   constructor(private readonly settings: SettingsRepository) {}
 
   /** @returns The error of the queue's last attempt, or null if that did not fail. */
-  findError(queue: MailQueueName): Promise<string | null> {
+  findError(queue: Attempt): Promise<string | null> {
     return this.settings.find(`mail-error/${queue}`);
   }
 
@@ -22,11 +25,11 @@ export class MailFailureRepository {
     return stored === null ? null : rejections.parse(JSON.parse(stored));
   }
 
-  saveError(tx: Tx, queue: MailQueueName, error: string): Promise<void> {
+  saveError(tx: Tx, queue: Attempt, error: string): Promise<void> {
     return this.settings.save(tx, `mail-error/${queue}`, error);
   }
 
-  async clearErrors(tx: Tx, queues: readonly MailQueueName[] = MAIL_QUEUES): Promise<void> {
+  async clearErrors(tx: Tx, queues: readonly Attempt[] = [...MAIL_QUEUES, 'login']): Promise<void> {
     for (const queue of queues) await this.settings.remove(tx, `mail-error/${queue}`);
   }
 

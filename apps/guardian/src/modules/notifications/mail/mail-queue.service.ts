@@ -55,9 +55,14 @@ export class MailQueueService {
       if (!isFinal) throw error;
       rejection = message;
     }
-    if ((await this.failures.findError(queue)) !== null)
-      await this.database.write((tx) => this.failures.clearErrors(tx, [queue]));
+    if (((await this.failures.findError(queue)) ?? (await this.findLoginError())) !== null)
+      await this.database.write((tx) => this.failures.clearErrors(tx, [queue, 'login']));
     return rejection;
+  }
+
+  /** Why the daily login failed; null if it, or any message since, has succeeded. */
+  findLoginError(): Promise<string | null> {
+    return this.failures.findError('login');
   }
 
   /** Clears the errors and retries failed mail at once. Call it when their cause may be gone. */
@@ -84,10 +89,12 @@ export class MailQueueService {
     const kinds = await Promise.all(OUTBOX_KINDS[name].map((kind) => this.outbox.describe(kind)));
     // One message can be stuck while later ones are accepted.
     const stuck = kinds.find(({ lastError }) => lastError !== null && lastError !== NO_SERVER);
+    // The next warning would fail in the same way.
+    const ofLogin = name === 'notices' ? await this.findLoginError() : null;
     return {
       name,
       waiting: kinds.reduce((sum, { waiting }) => sum + waiting, 0),
-      lastError: (await this.failures.findError(name)) ?? stuck?.lastError ?? null,
+      lastError: (await this.failures.findError(name)) ?? stuck?.lastError ?? ofLogin,
       ...((await this.failures.findRejections(name)) ?? { rejected: 0, lastRejection: null }),
     };
   }
