@@ -7,7 +7,7 @@ import { FederationService } from '../membership/federation.service.js';
 import { FreezeService } from '../membership/freeze.service.js';
 import { ReadinessGuardService } from '../peers/readiness-guard.service.js';
 import { HeldPartsService } from './held-parts.service.js';
-import { decideRelease } from './release-decision.js';
+import { findRefusal } from '../claims/status/release-verdict.js';
 
 /** Tells claimants and operators what this node would answer to a request for an item now (promise 10). */
 @Injectable()
@@ -23,8 +23,7 @@ export class ReleaseAnswerService {
 
   /** @returns The code with which this node would refuse the version, without reading its shares; otherwise null. */
   async findRefusal(snapshot: ClaimSnapshot, backup: BackupSnapshot, now = this.clock.now()): Promise<string | null> {
-    const verdict = decideRelease(snapshot, backup.manifestId, now);
-    return verdict.allowed ? this.#findObstacle(snapshot, backup) : verdict.code;
+    return findRefusal(snapshot, backup, now) ?? this.#findObstacle(snapshot, backup);
   }
 
   /** @returns Null unless this node would refuse the take-over of a will whose own conditions are met. */

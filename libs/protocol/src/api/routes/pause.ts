@@ -11,7 +11,7 @@ export type PauseRequest = z.infer<typeof pauseRequest>;
 const pauseResponse = z.object({
   /**
    * `open`: this link has not paused the claim. `unconfirmed`: fewer than n − q + 1 guardians are known to hold the pause.
-   * `over`: its week has passed for an item.
+   * `over`: its week has passed for an item. `ended`: it is over or vetoed for every item, so there is nothing to pause.
    */
   status: z.enum(['open', 'unconfirmed', 'paused', 'over', 'ended']),
   /** With `paused`: the claim opens nothing before this time. */

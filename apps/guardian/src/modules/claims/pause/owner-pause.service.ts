@@ -12,14 +12,15 @@ import { Database } from '../../../platform/database/index.js';
 import { AnnouncementRepository } from '../../membership/announcement.repository.js';
 import type { ClaimSnapshot } from '../status/claim-snapshot.js';
 import { ClaimStatusService } from '../status/claim-status.service.js';
+import { findClaimStop } from './claim-stop.js';
 import { DismissalService } from './dismissal.service.js';
-import { hasEnded, reachableItems } from './objections.js';
+import { reachableItems } from './objections.js';
 import { type PauseLink, PauseLinkService } from './pause-link.service.js';
 import { PAUSE_TEXTS } from './pause-texts.js';
 import { PauseService } from './pause.service.js';
 
 type Pause = GuardianStatement<'pause'>;
-type Outcome = Pick<PauseResponse, 'status' | 'until'>;
+type Outcome = Pick<PauseResponse, 'status' | 'until'> & { readonly isStopped?: boolean };
 
 /** Answers whoever holds the link in an owner's warning. */
 @Injectable()
@@ -46,7 +47,8 @@ export class OwnerPauseService {
   /** @throws ProblemError as {@link show} and `PauseService.pause` */
   async pause(token: string): Promise<PauseResponse> {
     const { claimId, link, language } = this.links.verify(token);
-    if (hasEnded(await this.claimStatus.get(this.db, claimId), this.clock.now())) return this.show(token);
+    const before = await this.claimStatus.get(this.db, claimId);
+    if ((await findClaimStop(this.claimStatus, before, this.clock.now())) !== null) return this.show(token);
     const pause = await this.pauses.pause(claimId, { link });
     const snapshot = await this.claimStatus.get(this.db, claimId);
     return this.#describe(snapshot, await this.#outcomeOf(snapshot, pause), language, false);
@@ -54,7 +56,8 @@ export class OwnerPauseService {
 
   async #outcomeOf(snapshot: ClaimSnapshot, pause: Pause | undefined): Promise<Outcome> {
     const now = this.clock.now();
-    if (hasEnded(snapshot, now)) return { status: 'ended', until: null };
+    const stop = await findClaimStop(this.claimStatus, snapshot, now);
+    if (stop !== null) return { status: 'ended', until: null, isStopped: stop === 'stopped' };
     const until = pauseLastsUntil(snapshot.state, reachableItems(snapshot), now);
     if (snapshot.facts.pauses.length > 0 && until <= now) return { status: 'over', until: null };
     if (pause === undefined) return { status: 'open', until: null };
@@ -63,7 +66,7 @@ export class OwnerPauseService {
 
   async #describe(
     { claim, ballots, backups, membership }: ClaimSnapshot,
-    { status, until }: Outcome,
+    { status, until, isStopped = false }: Outcome,
     language: PauseLink['language'],
     mayAlert: boolean,
   ): Promise<PauseResponse> {
@@ -83,6 +86,7 @@ export class OwnerPauseService {
     const { open, unconfirmed, again } = texts.buttons;
     const alert = mayAlert ? again : null;
     const button = { open, unconfirmed, paused: alert, over: alert, ended: null }[status];
-    return { status, until, page: { language, ...texts.statuses[status], button, advice, guardians } };
+    const heading = isStopped ? texts.stopped : texts.statuses[status];
+    return { status, until, page: { language, ...heading, button, advice, guardians } };
   }
 }

@@ -26,6 +26,10 @@ const en = {
       text: 'It can open nothing more. If you have a warning about another claim, use the link in that email.',
     },
   } satisfies Statuses,
+  stopped: {
+    title: 'This claim is stopped',
+    text: 'It was stopped from a device that holds the backup, so there is nothing to pause. It can go on only if your guardians decide that this device was stolen. They would then warn you again.',
+  },
   buttons: { open: 'Pause the claim', unconfirmed: 'Try again', again: 'Alert my guardians' },
   opened:
     'This claim has already opened a backup under your name. If that was not you, move your funds or change the secret now.',
@@ -64,6 +68,10 @@ const es: typeof en = {
       title: 'Esta solicitud ha terminado',
       text: 'Ya no puede abrir nada más. Si tiene un aviso sobre otra solicitud, use el enlace de ese correo.',
     },
+  },
+  stopped: {
+    title: 'Esta solicitud está detenida',
+    text: 'Se detuvo desde un dispositivo que tiene la copia de seguridad, así que no hay nada que pausar. Solo puede seguir si sus guardianes deciden que ese dispositivo fue robado. En ese caso, le avisarían de nuevo.',
   },
   buttons: { open: 'Pausar la solicitud', unconfirmed: 'Intentar de nuevo', again: 'Avisar a mis guardianes' },
   opened:

@@ -157,6 +157,33 @@ describeOnBothEngines('pausing a claim', (databases) => {
     expect(await task()).toBeUndefined();
   });
 
+  const veto = (owner = 'ada', { manifest } = sealed) =>
+    node.sayAs(owner, 'veto', { claimId, backupId: manifest.body.header.backupId });
+  const STOPPED = { status: 'ended', page: { title: 'This claim is stopped', button: null } };
+
+  it.each([
+    ['before its approval', () => node.voteAs(2, claimId)],
+    ['during its wait', () => node.approve(claimId, 0)],
+    ['after a release', releaseEverywhere],
+  ])('offers and signs no pause for a claim that she has stopped %s', async (_, advance) => {
+    await advance();
+    await veto();
+    expect([await show(), await tap(), await signed()]).toMatchObject([STOPPED, STOPPED, 0]);
+    expect((await show()).page.advice.join()).not.toContain('stop the claim');
+  });
+
+  it('offers a pause while the claim can reach another device’s backup, and again once her veto is overridden', async () => {
+    const laptop = await node.enrol('laptop');
+    await node.approve(claimId, 0);
+    await veto();
+    expect((await show()).status).toBe('open');
+    await veto('laptop', laptop);
+    expect(await show()).toMatchObject(STOPPED);
+    const about = { claimId, backupId: sealed.manifest.body.header.backupId, ownerKey: textOf(keyOf('ada')) };
+    for (const index of node.quorum) await node.takeAs(index, 'override', about);
+    expect((await tap()).status).toBe('paused');
+  });
+
   it('tells the claimant after q approvals, in one mail with the new date', async () => {
     await node.voteAs(2, claimId);
     const before = [await query(), await step()];

@@ -14,9 +14,9 @@ import {
 import { signerOf } from '../../claims/signer-of.js';
 import { type BackupSnapshot, type ClaimSnapshot, findApproval } from '../../claims/status/claim-snapshot.js';
 import { inheritanceFactsOf, laterChecksOf } from '../../inheritance/inheritance-facts.js';
-import { decideRelease } from '../release-decision.js';
+import { releaseVerdictOf } from '../../claims/status/release-verdict.js';
 
-type Refusal = Exclude<ReturnType<typeof decideRelease>, { allowed: true }>['code'];
+type Refusal = Exclude<ReturnType<typeof releaseVerdictOf>, { allowed: true }>['code'];
 
 const STATE_BY_REFUSAL: Readonly<Record<Refusal, EstateItem['state']>> = {
   DELAY_NOT_OVER: 'waiting',
@@ -40,10 +40,11 @@ const STATE_BY_REFUSAL: Readonly<Record<Refusal, EstateItem['state']>> = {
 /** What this node would answer to a request for a version now. */
 export function stateOf(
   snapshot: ClaimSnapshot,
-  { manifestId, isIncomplete, isDisputed }: BackupSnapshot,
+  backup: BackupSnapshot,
   now: number,
 ): Pick<EstateItem, 'state' | 'opensAt'> {
-  const verdict = decideRelease(snapshot, manifestId, now);
+  const { isIncomplete, isDisputed } = backup;
+  const verdict = releaseVerdictOf(snapshot, backup, now);
   if (verdict.allowed) return { state: isIncomplete ? 'unknown' : 'ready', opensAt: null };
   const state = STATE_BY_REFUSAL[verdict.code];
   // A restored node's dates are only lower bounds.
