@@ -79,11 +79,11 @@ export class MailContextService {
     return (await this.people.list(claim, rows, derived)).find((each) => each.recipient === recipient);
   }
 
-  #findLinks({ place, recipient }: MailMessage, { claim }: Topic, language: string) {
+  #findLinks({ place, recipient }: MailMessage, { claim, items }: Topic, language: string) {
     if (claim === undefined || place.role !== 'owner') return undefined;
     const { claim_id: claimId } = claim;
     return {
-      pauseLink: this.pauseLinks.urlOf(claimId, recipient, language),
+      pauseLink: items?.isPausable === false ? undefined : this.pauseLinks.urlOf(claimId, recipient, language),
       vetoLink: this.pauseLinks.vetoUrlOf(claimId),
     };
   }

@@ -55,7 +55,8 @@ export class NotificationMailService {
   }
 
   async #deliver(message: MailMessage, delivery: Delivery): Promise<void> {
-    const topic = await this.topics.find(message);
+    // Without a server the message only waits, and its retries need not trouble the peers.
+    const topic = await ((await this.queues.hasServer()) ? this.topics.findToSend(message) : this.topics.find(message));
     const address = topic === null ? null : await this.people.findAddress(message.place);
     if (topic === null || address === null) return;
     const context = await this.contexts.find(message, topic, address.language);

@@ -9,6 +9,7 @@ import { CaseTasksService } from '../../cases/case-tasks.service.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { adminLink } from '../admin-link.js';
 import { type OperatorChannel, OperatorChannelsService } from '../operator-channels.service.js';
+import { CatchUpService } from '../queue/catch-up.service.js';
 import { NodeTaskRegistry } from '../tasks/node-task-registry.js';
 import { NODE_TASKS } from '../tasks/task-notices.js';
 import { findTopic, isOperatorMailReason, type OperatorMailReason, reasonOf } from './operator-templates.js';
@@ -31,6 +32,7 @@ export class OperatorMailDeliveryService {
     private readonly tasks: CaseTasksService,
     private readonly nodeTasks: NodeTaskRegistry,
     private readonly channels: OperatorChannelsService,
+    private readonly catchUp: CatchUpService,
   ) {
     this.outbox.register('mail', (delivery) => this.#send('mail', delivery), { lane: 'mail' });
     this.outbox.register('ntfy', (delivery) => this.#send('ntfy', delivery));
@@ -58,6 +60,8 @@ export class OperatorMailDeliveryService {
     if (!isOperatorMailReason(reason) || self === null) return;
     const isNodeTask = NODE_TASKS.some((each) => each === reason);
     if (isNodeTask && !(await this.nodeTasks.list()).some((task) => task.kind === reason)) return;
+    // A case may have ended while this node was away.
+    if (!isNodeTask) await this.catchUp.run();
     const tasks = await this.tasks.listWaiting();
     const topic = findTopic(reason, tasks);
     if (topic === null) return;

@@ -39,7 +39,7 @@ export class WebPushService implements EpochContents {
 
   private async send(delivery: Delivery): Promise<void> {
     const message = parsePushMessage(delivery.payload);
-    const topic = await this.topics.find(message);
+    const topic = await this.topics.findToSend(message);
     if (topic === null) return;
     const known = await this.subscriptions.list(this.database, message.ownerKey);
     const browser = known.find(({ digest }) => message.recipient === `${PUSH_PREFIX}${digest}`);

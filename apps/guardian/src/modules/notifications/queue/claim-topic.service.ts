@@ -4,6 +4,7 @@ import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
 import type { BackupRow } from '../../backups/storage/backup.repository.js';
 import { ownerActOf } from '../../backups/storage/item-records.js';
+import { findClaimStop } from '../../claims/pause/claim-stop.js';
 import { type ClaimSnapshot, type ItemSnapshot, itemsOf, isOnlyDisputed } from '../../claims/status/claim-snapshot.js';
 import { ClaimStatusService } from '../../claims/status/claim-status.service.js';
 import { AgreedClockService } from '../../peers/agreed-clock.service.js';
@@ -62,6 +63,7 @@ export class ClaimTopicService {
       items: {
         isVetoed: items.some(isStoppedByVeto),
         isDisputed: items.some((item) => item.isDisputed && itemStatusOf(snapshot, item, now) === 'vetoed'),
+        isPausable: event !== 'released' || (await findClaimStop(this.claims, snapshot, now)) === null,
         overridden: all
           .filter(({ record, row }) => isDoubted(record, { by: row.owner_key, notBefore: now }))
           .map(({ row }) => row),

@@ -5,7 +5,9 @@ import {
   type ClaimantItem,
   type ClaimedWill,
   type ClaimState,
+  earliest,
   effectiveHolds,
+  latest,
   voidingsOf,
   isFinalClaimStatus,
   LIMITS,
@@ -19,6 +21,7 @@ import {
 } from '@wardkeep/protocol/internal';
 import { isPauseShown } from '../../claims/pause/objections.js';
 import { type BackupSnapshot, type ClaimSnapshot, visibleBackups } from '../../claims/status/claim-snapshot.js';
+import { findRefusal } from '../../claims/status/release-verdict.js';
 import { heirsProgressOf } from '../../inheritance/claim-progress.js';
 import { inheritanceFactsOf } from '../../inheritance/inheritance-facts.js';
 import { shownDispute, shownVoidingCause } from '../../release/shown-items.js';
@@ -33,7 +36,7 @@ export function claimantFactsOf(snapshot: ClaimSnapshot, now: number): ClaimantF
   const isReal = claim.practice === 0 && claim.identity_status === 'matches' && claim.erased_at === null;
   const shown = isApproved ? shownBackups(snapshot, now) : [];
   // An override can leave a backup with several claimable versions.
-  const items = new Map(shown.map((backup) => [backup.row.backup_id, itemOf(backup, snapshot)]));
+  const items = new Map(shown.map((backup) => [backup.row.backup_id, itemOf(backup, snapshot, now)]));
   return {
     kind: claim.kind,
     // A veto before the approval would reveal that a backup exists.
@@ -81,14 +84,21 @@ function shownBackups(snapshot: ClaimSnapshot, now: number): readonly BackupSnap
   return snapshot.backups.filter(({ row, isClaimable }) => isClaimable && shown.has(row.backup_id));
 }
 
-function itemOf({ row, state }: BackupSnapshot, { state: claim, backups }: ClaimSnapshot): ClaimantItem {
-  const ofRecovery = state.status === 'vetoed' ? 'CLAIM_VETOED' : state.certificate === null ? 'NOT_APPROVED' : null;
+/** A recovery expires for each backup separately, so a slower one does not extend this one's time. */
+function expiryOf(claim: ClaimState, { heirs, releasableAt, extendedUntil }: BackupSnapshot['state']): number {
+  if (heirs !== undefined || releasableAt === null) return heirs?.expiresAt ?? claim.expiresAt;
+  return earliest(claim.expiresAt, latest(recoveryDeadline(claim, releasableAt), extendedUntil));
+}
+
+function itemOf(backup: BackupSnapshot, snapshot: ClaimSnapshot, now: number): ClaimantItem {
+  const { row, state } = backup;
+  const { state: claim, backups } = snapshot;
   return {
     backupId: row.backup_id,
-    missing: state.heirs === undefined ? ofRecovery : (state.heirs.refusal?.code ?? null),
+    missing: findRefusal(snapshot, backup, now),
     opensAt: state.releasableAt,
     opensAtBeforeBounce: state.heirs?.waiting?.untilBeforeBounce,
-    expiresAt: state.heirs?.expiresAt ?? claim.expiresAt,
+    expiresAt: expiryOf(claim, state),
     isOpened: state.status === 'released',
     renewals: backups.filter((each) => each.backupId === row.backup_id && hasRestartedWait(claim, each)).length,
   };

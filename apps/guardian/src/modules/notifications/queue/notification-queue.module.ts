@@ -4,7 +4,9 @@ import { ClaimNotifier } from '../../claims/claim-notifier.js';
 import { ClaimsModule } from '../../claims/claims.module.js';
 import { DeathNotifier } from '../../inheritance/death-notices/death-question.service.js';
 import { InheritanceModule } from '../../inheritance/inheritance.module.js';
+import { ReplicationModule } from '../../replication/replication.module.js';
 import { AfterRestoreNotificationService } from './after-restore-notification.service.js';
+import { CatchUpService } from './catch-up.service.js';
 import { ClaimTopicService } from './claim-topic.service.js';
 import { ClaimantQueueService } from './claimant-queue.service.js';
 import { DeliveryResultService } from './delivery-result.service.js';
@@ -18,6 +20,7 @@ import { TopicService } from './topic.service.js';
 import { WindingDownNotificationService } from './winding-down-notification.service.js';
 
 const EXPORTED = [
+  CatchUpService,
   ClaimantQueueService,
   DeliveryResultService,
   GuardianChangeRepository,
@@ -35,7 +38,7 @@ const EXPORTED = [
  */
 @Global()
 @Module({
-  imports: [BackupsModule, ClaimsModule, InheritanceModule],
+  imports: [BackupsModule, ClaimsModule, InheritanceModule, ReplicationModule],
   providers: [
     ...EXPORTED,
     AfterRestoreNotificationService,

@@ -13,6 +13,7 @@ import type { Tx } from '../../../platform/database/index.js';
 import { OutboxService } from '../../../platform/outbox/outbox.service.js';
 import { ClaimNotifier } from '../../claims/claim-notifier.js';
 import { type ClaimSnapshot, type ItemSnapshot, itemsOf, isOnlyDisputed } from '../../claims/status/claim-snapshot.js';
+import { findRefusal } from '../../claims/status/release-verdict.js';
 import { DeathNotifier } from '../../inheritance/death-notices/death-question.service.js';
 import { OwnerNotificationRepository } from '../../inheritance/owner-notification.repository.js';
 import { FederationService } from '../../membership/federation.service.js';
@@ -36,7 +37,7 @@ export function dueNotificationsOf(snapshot: ClaimSnapshot, now: number): readon
   if (claim.erased_at !== null) return [];
   // A claim that another one continues has not ended for its reader.
   if (claim.status === 'withdrawn' && !facts.isWithdrawn && facts.overrides.length === 0) return [];
-  return dueClaimNotifications({
+  const due = dueClaimNotifications({
     kind: claim.kind,
     status: isFinalClaimStatus(claim.status) ? claim.status : state.status,
     isHeard: facts.votes.some(({ vote }) => vote.decision === 'approve'),
@@ -50,6 +51,13 @@ export function dueNotificationsOf(snapshot: ClaimSnapshot, now: number): readon
     })),
     now,
   });
+  // `ready` says that a backup can be opened now, which only this node's answer to a request can tell.
+  const isRefused = (backupId: string | null): boolean => {
+    const versions = snapshot.backups.filter((each) => each.backupId === backupId);
+    const isWill = snapshot.wills.some((each) => each.backupId === backupId);
+    return !isWill && versions.every((each) => findRefusal(snapshot, each, now) !== null);
+  };
+  return due.filter(({ event, backupId }) => event !== 'ready' || !isRefused(backupId));
 }
 
 /** Selects the due notifications that are new or must be repeated, and joins those that differ only in the backup. */

@@ -10,9 +10,13 @@ import { DeathQuestionService } from '../../inheritance/death-notices/death-ques
 import { FederationService } from '../../membership/federation.service.js';
 import { MemoryRepository } from '../../membership/memory.repository.js';
 import { ReadinessGuardService } from '../../peers/readiness-guard.service.js';
+import { CatchUpService } from './catch-up.service.js';
 import { ClaimTopicService } from './claim-topic.service.js';
 import type { Notification } from './notification.repository.js';
 import { isAbout, type Topic } from './topic.js';
+
+/** No later statement makes these untrue, and they go to every owner at once. */
+const LASTING_EVENTS: readonly Notification['event'][] = ['afresh', 'closing'];
 
 /** Re-evaluates a notification at delivery time, so that a delayed message is never out of date. */
 @Injectable()
@@ -22,6 +26,7 @@ export class TopicService {
     private readonly clock: Clock,
     private readonly federation: FederationService,
     private readonly claims: ClaimTopicService,
+    private readonly catchUp: CatchUpService,
     private readonly deaths: DeathQuestionService,
     private readonly backups: BackupRepository,
     private readonly lost: LostVersionRepository,
@@ -43,9 +48,21 @@ export class TopicService {
     return isOfDeath ? this.findDeath(notification) : this.claims.find(notification);
   }
 
-  private async findDeath(notification: Notification): Promise<Topic | null> {
-    // A node that is catching up may have the notice, but not yet the owner's answer.
+  /** As {@link find}, for a message that is about to leave: first learns from peers what has become of its subject. */
+  async findToSend(notification: Notification): Promise<Topic | null> {
+    const known = await this.find(notification);
+    if (known === null || LASTING_EVENTS.includes(notification.event)) return known;
+    await this.catchUp.run();
+    return this.find(notification);
+  }
+
+  /** A node that is catching up may lack the owner's answer, and must not tell anyone that she is silent. */
+  private requireCaughtUp(): void {
     if (!this.readiness.isReady) throw new Error('this node has not caught up with the other guardians');
+  }
+
+  private async findDeath(notification: Notification): Promise<Topic | null> {
+    this.requireCaughtUp();
     const asked = (await this.deaths.list({ notice_id: notification.subjectId }))
       .filter((row) => isAbout(notification, row.backup_id))
       // An owner whose mail was delayed is still asked.
@@ -88,6 +105,7 @@ export class TopicService {
     const membership = await this.federation.current();
     const since = await this.windingDown.findStart(membership);
     if (since === null) return null;
+    if (event === 'unheard') this.requireCaughtUp();
     const signs = await this.owners.listSignsOfLife(this.database, event === 'unheard' ? backupIds : []);
     if ([...signs.values()].flat().some((at) => at > since)) return null;
     const date = since + LIMITS.windingDownSilenceSeconds * 1000;

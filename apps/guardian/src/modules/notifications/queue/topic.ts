@@ -12,6 +12,8 @@ interface ClaimItems {
   readonly isVetoed: boolean;
   /** Whether one of them is stopped only by a key that is reported stolen, or by a change after the certified death. */
   readonly isDisputed: boolean;
+  /** Whether the claim can still reach any item, so that a pause would hold something back. */
+  readonly isPausable: boolean;
   /** The items whose key is reported or overridden, so that its veto is void or can be made so. */
   readonly overridden: readonly BackupRow[];
   /** Ids of the wills, which a recovery takes over without a release. */

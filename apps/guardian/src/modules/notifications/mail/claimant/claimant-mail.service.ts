@@ -7,6 +7,7 @@ import { Keystore } from '../../../../platform/keystore/keystore.js';
 import { NonceRepository } from '../../../../platform/nonces/nonce.repository.js';
 import type { Delivery } from '../../../../platform/outbox/outbox.service.js';
 import { AgreedClockService } from '../../../peers/agreed-clock.service.js';
+import { CatchUpService } from '../../queue/catch-up.service.js';
 import { ClaimantQueueService } from '../../queue/claimant-queue.service.js';
 import { GuardianChangeService } from '../../queue/guardian-change.service.js';
 import { NotificationRepository } from '../../queue/notification.repository.js';
@@ -43,6 +44,7 @@ export class ClaimantMailService {
     private readonly notifications: NotificationRepository,
     private readonly changes: GuardianChangeService,
     private readonly queues: MailQueueService,
+    private readonly catchUp: CatchUpService,
   ) {
     agreedClock.register('claim-check', (delivery) => this.#deliver(delivery));
     agreedClock.register('claim-mail', (delivery) => this.#deliver(delivery), { lane: 'mail' });
@@ -51,6 +53,7 @@ export class ClaimantMailService {
   /** Decides anew on every attempt, since the claim may have moved on or a peer may have taken over. */
   async #deliver({ payload, attempts, signal }: Delivery): Promise<void> {
     const { claimId, since, key: queuedKey } = parseClaimantMessage(payload);
+    if (queuedKey !== undefined) await this.catchUp.run();
     const turn = await this.turns.find(claimId, signal);
     if (turn === null) return;
     const key = turn === 'behind' ? turn : turn.step.key;
