@@ -16,7 +16,7 @@ import {
   postQuantumProtectionOf,
   suiteOf,
 } from '@wardkeep/protocol/internal';
-import { UnreachableError, type StoredBackup, type JoinedFederation, type Outcome } from '../core/index.js';
+import { isBusyCode, UnreachableError, type StoredBackup, type JoinedFederation, type Outcome } from '../core/index.js';
 import { closedVersionsOf, olderVersionOf } from './closed-versions.js';
 import { mailSendersOf, takeOverOf } from './findings.js';
 import { hasForgottenChange, isRecoveryForgotten } from './forgotten-change.js';
@@ -162,6 +162,7 @@ function holdingStatusOf(
 ): HoldingStatus {
   if (outcome.kind === 'moved') return outcome.error.cause instanceof UnreachableError ? 'unreachable' : 'stale-epoch';
   if (outcome.kind === 'invalid') return 'damaged';
+  if (outcome.kind === 'unreachable' && isBusyCode(outcome.error.problemCode)) return 'busy';
   if (outcome.kind !== 'ok') return outcome.kind === 'refused' ? 'refused' : 'unreachable';
   const { health } = outcome.value;
   const held = health.backups.find(({ manifestId }) => manifestId === manifest.id);

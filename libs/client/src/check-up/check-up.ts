@@ -21,6 +21,7 @@ import {
   collect,
   withProgress,
   findClockSkew,
+  findSharedReason,
   InputError,
   openFederation,
   readState,
@@ -111,6 +112,7 @@ export async function checkUp(context: ClientContext, federationId?: FederationI
     ...(otherBackups.length > 0 && { otherBackups }),
     deaths: perOwnerKey.flatMap(({ outcomes: each }) => deathReports(responsesIn(each))),
     isHeard,
+    ...(clockAheadMs === null && unheardReasonOf(perOwnerKey)),
     clockAheadMs,
     ...reportedCorrection(context, known),
     outcomes: summarizeOutcomes(outcomes),
@@ -118,6 +120,14 @@ export async function checkUp(context: ClientContext, federationId?: FederationI
     attended:
       firstKey === undefined ? null : findAttendedRestores(firstKey.federation.membership, healths.flatMap(pathsOf)),
   };
+}
+
+function unheardReasonOf(perOwnerKey: readonly OwnerKeyResponses[]): Pick<CheckUpResult, 'unheardReason'> {
+  const [unheardReason] = perOwnerKey.flatMap(({ federation, outcomes }) => {
+    const lacking = federation.config.size.rejectionsToClose - responsesIn(outcomes).size;
+    return (lacking > 0 ? findSharedReason(outcomes, lacking) : null) ?? [];
+  });
+  return unheardReason === undefined ? {} : { unheardReason };
 }
 
 const pathsOf = ({ manifest }: CheckedBackup): readonly PathHeader[] =>

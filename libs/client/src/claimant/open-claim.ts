@@ -73,8 +73,8 @@ const GRACE_MS = 1000;
  * console.log(`read these words to each guardian: ${words.join(' ')}`);
  * ```
  * @throws ProtocolError as `normalizeIdentity`; CLAIM_INVALID, EVIDENCE_TOO_LARGE
- * @throws RefusedError if guardians agree on a rejection, such as CLOCK_SKEW or CLAIMS_FULL
- * @throws TooFewGuardiansError if no guardian accepts
+ * @throws RefusedError if guardians agree on a rejection, such as CLOCK_SKEW
+ * @throws TooFewGuardiansError if no guardian accepts; with the code CLAIMS_FULL or RATE_LIMITED, pass an `admissionCode` or wait
  */
 export async function openClaim(context: ClientContext, input: OpenClaimInput): Promise<ClaimOpened> {
   await cryptoReady();

@@ -229,7 +229,7 @@ describe.each(EPOCHS)('when a claimant recovers in %s', (_name, build) => {
     for (const route of ['evaluate', 'release'] as const) {
       const lost = federation.guardians.map(({ url }) => nodes.transport.nodes.get(url)!);
       for (const place of [1, 2, 3, 4, 5]) nodes.corrupt(at(place), route, () => problem(503, 'OVERLOADED'));
-      await expect(runRecover()).rejects.toMatchObject({ code: 'TOO_FEW_GUARDIANS' });
+      await expect(runRecover()).rejects.toThrowCode('OVERLOADED', 'TooFewGuardiansError');
       lost.forEach((script, at) => nodes.transport.nodes.set(federation.guardians[at]!.url, script));
     }
     await runRecover();

@@ -175,7 +175,7 @@ describe('when guardians cannot be reached', () => {
     const asked: number[] = [];
     const call: GuardianCall<number> = async (api) => {
       asked.push(api.index);
-      if (api.index === 1) throw new RefusedError(1, 'NOT_ACTING', 403, 'no');
+      if (api.index === 1) throw new RefusedError(1, 'FORBIDDEN', 403, 'no');
       return api.index;
     };
     const { ok } = await run(5, call, { need: 3, firstWave: 3 });

@@ -5,6 +5,7 @@ import type { GuardianApi, RequestOptions } from './guardian-api.js';
 import { MovedError, UnreachableError } from './guardian-errors.js';
 import { outcomeOfError, type OkOutcome, type Outcome } from './outcome.js';
 import type { ProgressStep } from './progress.js';
+import { isBusyCode } from './shared-reason.js';
 import { transferTimeMs } from './stall-timer.js';
 import type { Transfer } from './transfer.js';
 
@@ -140,7 +141,7 @@ class FanOut<T> {
       const outcome = await this.#askFollowingAddress(guardian);
       if (outcome.kind !== 'unreachable' || this.#signal.aborted) return outcome;
       const { problemCode } = outcome.error;
-      if (!this.#mayRetry(problemCode, tried, this.#context.clock.now() - begun)) return outcome;
+      if (!this.#mayRetry(outcome.error, tried, this.#context.clock.now() - begun)) return outcome;
       if (problemCode === 'FEDERATION_FROZEN')
         reportProgress(this.#context, { step: this.#options.step, state: 'renewing', index: outcome.index });
       this.#askNext();
@@ -150,11 +151,13 @@ class FanOut<T> {
 
   /**
    * A frozen guardian resumes in the next epoch, and an overloaded one serves some requests, so both are retried for a
-   * period. The overloaded one gets no more time than the retries of a silent one would take.
+   * period. The overloaded one gets no more time than the retries of a silent one would take. A guardian that names
+   * a longer wait than that is not asked again, so that the user learns of the wait at once.
    */
-  #mayRetry(problemCode: string | undefined, tried: number, elapsedMs: number): boolean {
+  #mayRetry({ problemCode, retryAfterMs = 0 }: UnreachableError, tried: number, elapsedMs: number): boolean {
     const { retries, timeoutMs } = this.#retryPolicy;
     if (problemCode === 'FEDERATION_FROZEN') return elapsedMs < MAX_FREEZE_MS;
+    if (isBusyCode(problemCode) && retryAfterMs > retries * timeoutMs) return false;
     return tried < retries || (problemCode === 'OVERLOADED' && elapsedMs < retries * timeoutMs);
   }
 
@@ -226,6 +229,7 @@ class FanOut<T> {
       state: 'answered',
       index: outcome.index,
       outcome: outcome.kind,
+      ...(outcome.kind === 'unreachable' && isBusyCode(outcome.error.problemCode) && { isBusy: true }),
     });
     this.#options.onOutcome?.(outcome);
     if (outcome.kind !== 'ok') this.#askNext();

@@ -12,6 +12,7 @@ import type {
 import type { ClientErrorCode } from './error-codes.js';
 import type { Outcome } from './outcome.js';
 import { ClientError, nameOf, type UnreachableError } from './guardian-errors.js';
+import { findPassingReason, type SharedReason } from './shared-reason.js';
 
 /**
  * One config has two certified successors: guardians have equivocated, or have forgotten a reshare in a restore. The device
@@ -34,20 +35,29 @@ export class FederationSplitError extends ClientError<'FEDERATION_SPLIT'> {
   }
 }
 
-/** Too few guardians gave a valid response. `outcomes` shows how each one failed. Retry when more are online. */
-export class TooFewGuardiansError extends ClientError<'TOO_FEW_GUARDIANS'> {
+/**
+ * Too few guardians gave a valid response. The call is safe to repeat, and may have taken effect on some of them. If they say
+ * why, `code` is their reason, such as `RATE_LIMITED` or `CLAIMS_FULL`; otherwise it is `TOO_FEW_GUARDIANS`.
+ */
+export class TooFewGuardiansError extends ClientError {
+  /** Milliseconds until enough guardians expect to serve the call. Absent if they name no wait. */
+  declare readonly retryAfterMs?: number;
+  /** Set if a guardian's admission code lets the claim in without that wait. */
+  declare readonly acceptsAdmissionCode?: true;
+
   /** `needed` and `got` count distinct guardians with a valid response. There is one outcome per guardian. */
   constructor(
     step: string,
     readonly needed: number,
     readonly got: number,
     readonly outcomes: readonly Outcome<unknown>[],
+    reason: SharedReason | null = findPassingReason(outcomes, needed - got),
   ) {
-    const missing = missingIn(outcomes).join(', ');
-    super(
-      'TOO_FEW_GUARDIANS',
-      `${step} needs ${String(needed)} guardians, got ${String(got)}${missing === '' ? '' : ` (no valid response from ${missing})`}`,
-    );
+    const acceptsCode = step === 'open-claim' && (reason?.code === 'CLAIMS_FULL' || reason?.code === 'RATE_LIMITED');
+    const why = reason === null ? describeMissing(outcomes) : describeReason(reason, acceptsCode);
+    super(reason?.code ?? 'TOO_FEW_GUARDIANS', `${step} needs ${String(needed)} guardians, got ${String(got)}${why}`);
+    if (reason?.retryAfterMs !== undefined) this.retryAfterMs = reason.retryAfterMs;
+    if (acceptsCode) this.acceptsAdmissionCode = true;
   }
 
   /** Indexes of the guardians without a valid response. */
@@ -203,6 +213,16 @@ type InputErrorCode = Exclude<
 
 function missingIn(outcomes: readonly Outcome<unknown>[]): readonly number[] {
   return outcomes.filter(({ kind, index }) => kind !== 'ok' && index > 0).map(({ index }) => index);
+}
+
+function describeMissing(outcomes: readonly Outcome<unknown>[]): string {
+  const missing = missingIn(outcomes).join(', ');
+  return missing === '' ? '' : ` (no valid response from ${missing})`;
+}
+
+function describeReason({ code, retryAfterMs }: SharedReason, acceptsCode: boolean): string {
+  const wait = retryAfterMs === undefined ? '' : `, wait ${String(Math.ceil(retryAfterMs / 1000))} seconds`;
+  return ` (guardians report ${code}${wait}${acceptsCode ? ', or ask one for an admission code' : ''})`;
 }
 
 function nextStepOf({ endsAt }: Dispute): string {

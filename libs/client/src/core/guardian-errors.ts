@@ -12,7 +12,7 @@ export abstract class ClientError<Code extends string = string> extends Error {
   }
 }
 
-/** A guardian rejected the request. Retrying will not help. */
+/** A guardian rejected the request. Retrying will not help: a rate limit or a full queue is never reported this way. */
 export class RefusedError extends ClientError {
   /**
    * @param index - guardian index; negative for a node of an invite, whose index is not yet known

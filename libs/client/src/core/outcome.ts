@@ -2,6 +2,7 @@
 import { CryptoError } from '@wardkeep/crypto/internal';
 import { ProtocolError } from '@wardkeep/protocol/internal';
 import { InvalidAnswerError, MovedError, RefusedError, UnreachableError } from './guardian-errors.js';
+import { PASSING_CODES } from './shared-reason.js';
 
 /** A valid response. */
 export interface OkOutcome<T> {
@@ -13,6 +14,7 @@ export interface OkOutcome<T> {
 export type Outcome<T> =
   | OkOutcome<T>
   | { readonly index: number; readonly kind: 'refused'; readonly error: RefusedError }
+  /** The guardian is silent, or has said "not now" with the error's `problemCode`. */
   | { readonly index: number; readonly kind: 'unreachable'; readonly error: UnreachableError }
   | { readonly index: number; readonly kind: 'invalid'; readonly error: InvalidAnswerError }
   /** The guardian is in a different epoch. Counts as neither valid nor invalid. */
@@ -33,7 +35,7 @@ export function outcomeOfError(
 ): Exclude<Outcome<never>, { kind: 'ok' | 'skipped' }> | null {
   const moved = movedError(index, error);
   if (moved !== null) return { index, kind: 'moved', error: moved };
-  if (error instanceof RefusedError) return { index, kind: 'refused', error };
+  if (error instanceof RefusedError) return outcomeOfRejection(index, error);
   if (error instanceof UnreachableError) return { index, kind: 'unreachable', error };
   if (error instanceof InvalidAnswerError) return { index, kind: 'invalid', error };
   if (error instanceof ProtocolError || error instanceof CryptoError) {
@@ -41,6 +43,15 @@ export function outcomeOfError(
     return { index, kind: 'invalid', error: invalid };
   }
   return null;
+}
+
+/** A statement's own result can say "not now" in a successful response. That is no more final than a status of 429 or 503. */
+function outcomeOfRejection(index: number, error: RefusedError) {
+  if (!PASSING_CODES.has(error.code)) return { index, kind: 'refused', error } as const;
+  const { retryAfter } = error.extras;
+  const retryAfterMs = typeof retryAfter === 'number' ? retryAfter * 1000 : undefined;
+  const busy = new UnreachableError(index, 'GUARDIAN_BUSY', { problemCode: error.code, retryAfterMs, cause: error });
+  return { index, kind: 'unreachable', error: busy } as const;
 }
 
 /** Rejections from a node whose epoch has ended or that is no longer a guardian. */

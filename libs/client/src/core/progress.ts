@@ -24,7 +24,14 @@ export type ProgressStep =
 export type ProgressEvent =
   | { readonly step: ProgressStep; readonly state: 'begun' | 'done' }
   /** A request to one guardian has finished, successfully or not. */
-  | { readonly step: ProgressStep; readonly state: 'answered'; readonly index: number; readonly outcome: OutcomeKind }
+  | {
+      readonly step: ProgressStep;
+      readonly state: 'answered';
+      readonly index: number;
+      readonly outcome: OutcomeKind;
+      /** Set with `unreachable` if the guardian is not offline, but has asked to wait. */
+      readonly isBusy?: true;
+    }
   /** A large payload is being sent or received. The figures cover all guardians, and fall when a request fails. */
   | {
       readonly step: ProgressStep;

@@ -2,28 +2,24 @@
 import { TooFewGuardiansError } from './errors.js';
 import type { RefusedError, UnreachableError } from './guardian-errors.js';
 import type { Outcome } from './outcome.js';
+import { findSharedReason, isBusyCode, largestRejection } from './shared-reason.js';
 
 /**
  * Builds the error for a fan-out that missed its threshold.
  *
- * @returns a RefusedError if so many guardians rejected with one code that the rest cannot reach the threshold;
- *   otherwise TooFewGuardiansError
+ * @returns a RefusedError if so many guardians gave one final rejection that the rest cannot reach the threshold;
+ *   otherwise TooFewGuardiansError, whose code is the guardians' reason if they share one
  */
 export function quorumError(
   step: string,
   needed: number,
   outcomes: readonly Outcome<unknown>[],
 ): RefusedError | TooFewGuardiansError {
-  const byCode = new Map<string, RefusedError[]>();
-  for (const outcome of outcomes) {
-    if (outcome.kind !== 'refused') continue;
-    byCode.set(outcome.error.code, [...(byCode.get(outcome.error.code) ?? []), outcome.error]);
-  }
-  const [largest] = [...byCode.values()].sort((a, b) => b.length - a.length);
-  const [first] = largest ?? [];
-  if (largest !== undefined && first !== undefined && largest.length > outcomes.length - needed) return first;
+  const rejections = largestRejection(outcomes);
+  const [first] = rejections;
+  if (first !== undefined && rejections.length > outcomes.length - needed) return first;
   const got = outcomes.filter((outcome) => outcome.kind === 'ok').length;
-  return new TooFewGuardiansError(step, needed, got, outcomes);
+  return new TooFewGuardiansError(step, needed, got, outcomes, findSharedReason(outcomes, needed - got));
 }
 
 /** The rejections with the given code. */
@@ -40,6 +36,10 @@ export interface GuardianOutcome {
   /** The guardian's error code, or the code of the failed check. */
   readonly code?: string;
 }
+
+/** Whether to show a guardian as offline. One that has asked to wait is not. */
+export const isOffline = ({ outcome, code }: GuardianOutcome): boolean =>
+  outcome === 'unreachable' && !isBusyCode(code);
 
 /** Reduces outcomes to plain data for display. */
 export function summarizeOutcomes(outcomes: readonly Outcome<unknown>[]): readonly GuardianOutcome[] {

@@ -53,7 +53,9 @@ export async function submitStatements(
         if (last?.isVoid === true) voiding.add(guardian.index);
         if (last?.accepted === true) return last.id;
         const code = last?.code ?? 'STATEMENT_NOT_ACCEPTED';
-        throw new RefusedError(guardian.index, code, 422, 'statement was not accepted');
+        throw new RefusedError(guardian.index, code, 422, 'statement was not accepted', {
+          retryAfter: last?.retryAfter,
+        });
       },
       { step: 'carry', need, graceMs: options.graceMs ?? GRACE_MS },
     );

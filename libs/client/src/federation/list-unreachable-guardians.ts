@@ -2,7 +2,13 @@
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import type { FederationId } from '@wardkeep/protocol/internal';
 import { acrossEpochs } from '../core/across-epochs.js';
-import { type ClientContext, type JoinedFederation, openFederation } from '../core/index.js';
+import {
+  type ClientContext,
+  isBusyCode,
+  type JoinedFederation,
+  openFederation,
+  UnreachableError,
+} from '../core/index.js';
 
 const TIMEOUT_MS = 8000;
 
@@ -14,7 +20,7 @@ const TIMEOUT_MS = 8000;
  * if ((await listUnreachableGuardians(context)).length > 0) console.warn('the backup may have to wait');
  * ```
  * @param federationId - optional if the device has joined only one
- * @returns the indexes of the guardians that gave no valid response in time
+ * @returns the indexes of the guardians that gave no valid response in time, other than a request to wait
  * @throws InputError NOT_JOINED
  */
 export async function listUnreachableGuardians(
@@ -39,5 +45,9 @@ async function listSilent(context: ClientContext, { guardians }: JoinedFederatio
   const responses = await Promise.allSettled(guardians.map((guardian) => guardian.federation({ signal })));
   clearTimeout(timer);
   context.signal?.throwIfAborted();
-  return guardians.filter((_, at) => responses[at]?.status === 'rejected').map(({ index }) => index);
+  return guardians.filter((_, at) => isDown(responses[at])).map(({ index }) => index);
 }
+
+const isDown = (response: PromiseSettledResult<unknown> | undefined): boolean =>
+  response?.status === 'rejected' &&
+  !(response.reason instanceof UnreachableError && isBusyCode(response.reason.problemCode));

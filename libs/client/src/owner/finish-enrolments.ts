@@ -1,6 +1,13 @@
 /** Finishes, without asking the owner again, the enrolments that waited for a guardian (docs/adr/devices.md). */
 import { LIMITS, parseEnvelopeOf, type BackupId } from '@wardkeep/protocol/internal';
-import { ClientError, readState, type ClientContext, type DeviceState, type StoredEnrolment } from '../core/index.js';
+import {
+  ClientError,
+  isPassingCode,
+  readState,
+  type ClientContext,
+  type DeviceState,
+  type StoredEnrolment,
+} from '../core/index.js';
 import { findObstacle, type RenewalObstacle } from './enrolment/stored-enrolment.js';
 import { resumeEnrolment } from './resume-enrolment.js';
 
@@ -61,7 +68,7 @@ export async function finishEnrolments(context: ClientContext): Promise<readonly
     } catch (error) {
       if (!(error instanceof ClientError)) throw error;
       const { code } = error as ClientError;
-      attempts.push({ backupId, label, status: code === 'TOO_FEW_GUARDIANS' ? 'waiting' : 'needs-owner', code });
+      attempts.push({ backupId, label, status: isPassingCode(code) ? 'waiting' : 'needs-owner', code });
     }
   }
   return attempts;

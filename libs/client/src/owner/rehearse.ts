@@ -24,7 +24,7 @@ import {
 } from '@wardkeep/protocol/internal';
 import { federationTime } from '../core/clock-correction.js';
 import { acrossEpochs } from '../core/across-epochs.js';
-import { RefusedError, type ClientContext } from '../core/index.js';
+import { TooFewGuardiansError, type ClientContext } from '../core/index.js';
 import { submitStatements } from '../core/submit.js';
 import { refreshFederation } from '../core/refresh-federation.js';
 import { sendCheckIn } from './check-in.js';
@@ -148,6 +148,6 @@ async function giveSignOfLife(context: ClientContext, { manifest, federation }: 
     await sendCheckIn(context, manifest.body.header.backupId, federation.federationId);
   } catch (error) {
     // Guardians already have a recent one, as from her other device.
-    if (!(error instanceof RefusedError && error.code === 'STATEMENTS_TOO_FAST')) throw error;
+    if (!(error instanceof TooFewGuardiansError && error.code === 'STATEMENTS_TOO_FAST')) throw error;
   }
 }

@@ -93,7 +93,8 @@ async function checkFederation(context: ClientContext, federationId: FederationI
     if (aheadMs !== null) notices.push({ type: 'clock-wrong', federationId, aheadMs });
     const { config } = await openFederation(context, federationId);
     notices.push(...checkUpNotices(result, await readState(context), config));
-    if (!result.isHeard) notices.push({ type: 'unchecked', federationId, code: 'TOO_FEW_GUARDIANS' });
+    if (!result.isHeard)
+      notices.push({ type: 'unchecked', federationId, code: result.unheardReason?.code ?? 'TOO_FEW_GUARDIANS' });
     // Only a refresh, which needs q guardians, brings new addresses and wind-down declarations.
     const responders = new Set(result.outcomes.flatMap(({ outcome, index }) => (outcome === 'ok' ? index : [])));
     if (responders.size >= config.size.approvalThreshold) await refreshFederation(context, federationId);

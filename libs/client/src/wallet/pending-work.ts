@@ -5,7 +5,14 @@ import { claimStatus } from '../claimant/claim-status.js';
 import { getStoredClaim } from '../claimant/claim/claim-session.js';
 import { isFinished, isRecovery, takeOversOf } from '../claimant/claim/erased-secrets.js';
 import { finishRecovery } from '../claimant/finish-recovery.js';
-import { ClientError, readState, type ClientContext, type StoredBackup, type StoredClaim } from '../core/index.js';
+import {
+  ClientError,
+  isPassingCode,
+  readState,
+  type ClientContext,
+  type StoredBackup,
+  type StoredClaim,
+} from '../core/index.js';
 import { findObstacle } from '../owner/enrolment/stored-enrolment.js';
 import { finishesByItself, isRecent } from '../owner/finish-enrolments.js';
 import { isSamePerson } from '../owner/life-events/same-person.js';
@@ -37,7 +44,7 @@ export async function finishPending(context: ClientContext, exclusively: Exclusi
       if (isDue && (await isPending())) await resumeEnrolment(context, backupId, { isUnattended: true });
       return null;
     }).catch(codeOf);
-    const isWaiting = code === 'TOO_FEW_GUARDIANS' || code === 'STATE_BUSY';
+    const isWaiting = isPassingCode(code) || code === 'STATE_BUSY';
     if (await isPending()) notices.push({ type: 'pending', federationId, backupId, isWaiting, code });
   }
   return notices;

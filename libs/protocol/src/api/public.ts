@@ -105,6 +105,8 @@ export const submitStatementsResponse = z.object({
       id: z.string(),
       accepted: z.boolean(),
       code: z.string().optional(),
+      /** Seconds to wait, if the code is a limit that passes. */
+      retryAfter: z.number().optional(),
       /** Set for an accepted veto that an override voids, now or after its delay. */
       isVoid: z.boolean().optional(),
     }),

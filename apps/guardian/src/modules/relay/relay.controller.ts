@@ -39,7 +39,10 @@ export class RelayController {
     return { results, epoch: (await this.federation.current()).current.epoch };
   }
 
-  private async take(wire: PeerStatement, address: string | undefined): Promise<IntakeResult & { isVoid?: true }> {
+  private async take(
+    wire: PeerStatement,
+    address: string | undefined,
+  ): Promise<IntakeResult & { isVoid?: true; retryAfter?: number }> {
     const { text, parcels } = wire;
     let id = '';
     try {
@@ -55,7 +58,8 @@ export class RelayController {
     } catch (error) {
       if (!(error instanceof ProblemError)) throw error;
       await this.vetoes.keep(text, error.code);
-      return { id, accepted: false, code: error.code };
+      const { retryAfter } = error.extras;
+      return { id, accepted: false, code: error.code, ...(typeof retryAfter === 'number' && { retryAfter }) };
     }
   }
 }

@@ -1,6 +1,6 @@
 /** Result types of a check-up. */
 import type { AwaitedGuardians, Body, CheckUpResponse, PostQuantumProtection } from '@wardkeep/protocol/internal';
-import type { GuardianOutcome } from '../../core/index.js';
+import type { GuardianOutcome, SharedReason } from '../../core/index.js';
 
 /** One guardian's status for one backup, as verified by the owner's device. */
 export type HoldingStatus =
@@ -14,6 +14,8 @@ export type HoldingStatus =
   | 'damaged'
   /** The guardian is not in the epoch that its peers have proven. */
   | 'stale-epoch'
+  /** The guardian works, but has asked to wait, for example because of a rate limit. */
+  | 'busy'
   | 'unreachable'
   | 'refused';
 
@@ -122,6 +124,8 @@ export interface CheckUpResult {
   readonly deaths: readonly DeathReport[];
   /** True if the responders intersect every approving quorum. If false, an empty `claims` proves nothing. */
   readonly isHeard: boolean;
+  /** Why too few were heard, if guardians say why. Show it instead of advice about the connection. */
+  readonly unheardReason?: SharedReason;
   /** Milliseconds by which the device's clock is ahead, if guardians rejected the request for it; otherwise null. */
   readonly clockAheadMs: number | null;
   /** Milliseconds by which the device's clock is ahead, if the client has corrected for it. Reported times are the guardians'. */
