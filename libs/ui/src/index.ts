@@ -5,6 +5,7 @@ export { Boundary } from './feedback/boundary.js';
 export { EmptyState } from './feedback/empty-state.js';
 export { errorCode, errorDetail } from './feedback/error-code.js';
 export { ErrorNotice } from './feedback/error-notice.js';
+export { RetryWait } from './feedback/retry-wait.js';
 export { LeaveQuestion } from './leave/leave-question.js';
 export { UnsavedInputGuard } from './leave/unsaved-input-guard.js';
 export { canRunApps } from './loading/can-run.js';

@@ -221,8 +221,15 @@ export interface OwnerClaimView extends ReleaseDates {
 }
 
 /** The reason why the check-up could not list claims, or null if it could. */
-export function findUnknownClaimsError({ isHeard, clockAheadMs, outcomes }: CheckUpResult): CliError | null {
+export function findUnknownClaimsError(found: CheckUpResult): CliError | null {
+  const { isHeard, unheardReason, clockAheadMs, outcomes } = found;
   if (isHeard) return null;
+  if (unheardReason !== undefined) {
+    const { code: reason, ...wait } = unheardReason;
+    return new CliError('CLAIMS_UNKNOWN', `guardians did not check for claims: they report ${reason}`, {
+      extras: { guardians: outcomes, reason, ...wait },
+    });
+  }
   if (clockAheadMs === null)
     return new CliError('CLAIMS_UNKNOWN', 'too few guardians responded to tell whether your backup has been claimed', {
       extras: { guardians: outcomes },

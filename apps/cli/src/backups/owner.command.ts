@@ -12,6 +12,7 @@ import {
   pendingVetoesOf,
   readState,
   refreshFederation,
+  TooFewGuardiansError,
   veto,
   vetoFromWarning,
 } from '@wardkeep/client/internal';
@@ -21,7 +22,6 @@ import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';
 import { defineCommand, failingWith, type Session } from '../command/define-command.js';
 import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';
-import { failureOf } from '../command/failure.js';
 import { formatDuration, formatTime } from '../terminal/time.js';
 import { checkUpLines, findUnknownClaimsError, checkUpView } from './check-up.view.js';
 import { enrolmentLines } from './pending-enrolments.view.js';
@@ -121,7 +121,7 @@ export function addOwnBackupCommands(program: Command, session: Session): void {
     async run(call) {
       const { state, backup } = call.options;
       const warnIfUnconfirmed = (error: unknown): never => {
-        if (['TOO_FEW_GUARDIANS', 'FEDERATION_SPLIT'].includes(failureOf(error).code))
+        if (error instanceof TooFewGuardiansError || error instanceof FederationSplitError)
           call.terminal.err(`${UNCONFIRMED_VETO}\n`);
         throw error;
       };

@@ -1,4 +1,5 @@
 import {
+  isBusyCode,
   mayBeBlockedByRejection,
   type ClaimedBackupStatus,
   type ClaimStatusReport,
@@ -80,9 +81,12 @@ function waitLines({ hasPause, delayEndsAt, backups, awaitedGuardians }: ClaimSt
 function outageLines({ guardians, approvalsNeeded }: ClaimStatusReport): string[] {
   const absent = guardians.filter(({ outcome }) => outcome === 'unreachable' || outcome === 'refused');
   if (absent.length === 0) return [];
-  const line = `No status from guardian ${absent.map(({ index }) => index).join(', ')}.`;
+  const named = absent.map(
+    ({ index, code }) => `${String(index)}${isBusyCode(code) ? ` (busy: ${String(code)})` : ''}`,
+  );
+  const line = `No status from guardian ${named.join(', ')}.`;
   if (guardians.length - absent.length >= approvalsNeeded) return [line];
-  return [`${line} Too few responded, so this status may be incomplete. If that lasts, call them.`];
+  return [`${line} Too few gave one, so this status may be incomplete. If that lasts, call them.`];
 }
 
 function sentLines({ claimId, sent, status, decisions, heirs }: ClaimStatusReport): string[] {

@@ -6,6 +6,7 @@ import { describeHeirsDispute, disputeStep, VETO_STEP } from '../claims/dispute.
 import { describeMissing } from '../inheritance/claim.view.js';
 import { formatTime, formatDuration } from '../terminal/time.js';
 import { findKeysAdvice } from './keys-advice.js';
+import { findReasonAdvice } from './reason-advice.js';
 
 const RENEWAL_ADVICE =
   'A recovery keeps all its guesses. If you are unsure, set new memorable information while you have the secret: wardkeep renew';
@@ -218,8 +219,9 @@ const TEMPORARY: ReadonlySet<string> = new Set([
   'STATEMENTS_TOO_FAST',
 ]);
 
-/** A guardian names a time, or a wait in seconds. */
-function findRetryAdvice({ retryAt, retryAfter }: Readonly<Record<string, unknown>>): string | null {
+/** A guardian names a time, or a wait in seconds. The client gives the wait of several in milliseconds. */
+function findRetryAdvice({ retryAt, retryAfter, retryAfterMs }: Readonly<Record<string, unknown>>): string | null {
+  if (typeof retryAfterMs === 'number') return `Try again in ${formatDuration(Math.ceil(retryAfterMs / 1000))}`;
   if (typeof retryAt === 'number' && !Number.isNaN(new Date(retryAt).getTime()))
     return `Try again after ${formatTime(retryAt)}`;
   return typeof retryAfter === 'number' ? `Try again in ${formatDuration(retryAfter)}` : null;
@@ -242,6 +244,8 @@ export function adviceOn(
   if (extras.outcome === 'wrong') return guessesLeft === 0 ? [RENEWAL_ADVICE] : [SPELLING_ADVICE, RENEWAL_ADVICE];
   const retry = findRetryAdvice(extras);
   if (retry !== null && code === 'VERSIONS_TOO_MANY') return [`${retry}. The current version is unchanged.`];
+  const ofReason = findReasonAdvice(code, extras, retry);
+  if (ofReason !== null) return ofReason;
   const lines: string[] = [];
   if (typeof guessesLeft === 'number') {
     lines.push('Guesses are limited, and only the guardians can allow more. Think before you try again.');

@@ -1,3 +1,4 @@
+import { isPassingCode } from '@wardkeep/client/internal';
 import { toFileError } from '../input/file-error.js';
 import { CLI_ERROR_CODES, CliError, NodeError } from './cli-error.js';
 import { EXIT, type ExitCode } from './exit-codes.js';
@@ -41,6 +42,8 @@ const SHOWN = [
   'needed',
   'got',
   'missing',
+  'retryAfterMs',
+  'acceptsAdmissionCode',
   'culprits',
   'releasableAt',
   'versions',
@@ -67,8 +70,14 @@ export function failureOf(error: unknown): Failure {
   if (code === null) return unexpected(error.message);
   const ofFile = toFileError(rejection);
   if (ofFile !== null) return failureOf(ofFile);
-  const fallback = REJECTION_NAMES.has(rejection.name) ? EXIT.refused : EXIT.failed;
+  const fallback = exitOfClass(rejection.name, code);
   return { exitCode: EXIT_OF_CODE[code] ?? fallback, code, message: rejection.message, extras: extrasOf(rejection) };
+}
+
+/** Guardians that ask to wait are as temporary as absent ones, so scripts get the same exit code for both. */
+function exitOfClass(name: string, code: string): ExitCode {
+  if (name === 'TooFewGuardiansError') return isPassingCode(code) ? EXIT.tooFewGuardians : EXIT.refused;
+  return REJECTION_NAMES.has(name) ? EXIT.refused : EXIT.failed;
 }
 
 const unexpected = (message: string): Failure => failureOf(new CliError('UNEXPECTED', message));

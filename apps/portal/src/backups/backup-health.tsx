@@ -10,6 +10,7 @@ const ICONS: Readonly<Record<HoldingStatus, IconName>> = Object.freeze({
   missing: 'info',
   damaged: 'warning',
   'stale-epoch': 'info',
+  busy: 'clock',
   unreachable: 'clock',
   refused: 'info',
 });

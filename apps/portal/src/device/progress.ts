@@ -1,6 +1,6 @@
 import type { ProgressEvent, ProgressStep } from '@wardkeep/client/internal';
 
-type Answer = Extract<ProgressEvent, { state: 'answered' }>['outcome'] | 'renewing';
+type Answer = Extract<ProgressEvent, { state: 'answered' }>['outcome'] | 'renewing' | 'busy';
 
 export interface Progress {
   readonly step: ProgressStep | null;
@@ -32,7 +32,7 @@ export function advance(progress: Progress, event: ProgressEvent): Progress {
   }
   if (event.state === 'transferring' && event.step === progress.step) return { ...progress, transfer: event };
   if ('index' in event && event.index > 0 && event.step === progress.step) {
-    const answer = event.state === 'renewing' ? event.state : event.outcome;
+    const answer = event.state === 'renewing' ? event.state : event.isBusy ? 'busy' : event.outcome;
     return { ...progress, answers: new Map(progress.answers).set(event.index, answer) };
   }
   return progress;

@@ -1,5 +1,5 @@
 /** A status needs only one response, but lists only what several guardians agree on. Lost responses can thus empty it. */
-import type { ClaimStatusReport, ClaimSummary } from '@wardkeep/client/internal';
+import { type ClaimStatusReport, type ClaimSummary, isBusyCode } from '@wardkeep/client/internal';
 import { isClosedStatus } from '@wardkeep/protocol/internal';
 
 export type PolledReport = Pick<ClaimSummary, 'status' | 'approvalsNeeded' | 'decisions' | 'guardians' | 'heirs'> &
@@ -29,7 +29,11 @@ export function isPartialReport(shown: PolledReport, latest: PolledReport): bool
 export class PartialReportError extends Error {
   readonly code = 'TOO_FEW_GUARDIANS';
 
-  constructor() {
+  /** Whether a guardian has asked to wait, so that the connection is not at fault. */
+  readonly isBusy: boolean;
+
+  constructor({ guardians }: PolledReport) {
     super('fewer guardians responded than before');
+    this.isBusy = guardians.some(({ code }) => isBusyCode(code));
   }
 }

@@ -1,7 +1,7 @@
 import { Button, Stack, Text, TextInput } from '@mantine/core';
 import type { FederationView } from '@wardkeep/client/browser';
 import { encodeClaimContact } from '@wardkeep/protocol/internal';
-import { AS_TYPED, ErrorNotice, Hint, Page, UnsavedInputGuard, useNow } from '@wardkeep/ui';
+import { AS_TYPED, Hint, Page, UnsavedInputGuard, useNow } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, useNavigate } from 'react-router';
@@ -23,6 +23,7 @@ import { Waiting } from '../shell/waiting.js';
 import { EvidenceField, type ChosenDocument } from './evidence-field.js';
 import { InheritanceHint } from './inheritance-hint.js';
 import { SpellingsOffer } from './other-spellings.js';
+import { needsAdmissionCode, OpenClaimError } from './open-claim-error.js';
 import { likelySpellings, openSpellings } from './spellings.js';
 
 interface Found {
@@ -109,7 +110,7 @@ export default function RecoverPage(): React.JSX.Element {
     <UnsavedInputGuard isStored={false}>
       <Page key="identity" title={t('recover.identityTitle')}>
         <InheritanceHint />
-        <ErrorNotice error={task.error} />
+        <OpenClaimError error={task.error} />
         {isTrusted ? null : (
           <FingerprintCheck
             federation={federation}
@@ -134,7 +135,7 @@ export default function RecoverPage(): React.JSX.Element {
             checked={withSpellings}
             onChange={setWithSpellings}
           />
-          <details className="ward-details">
+          <details className="ward-details" open={needsAdmissionCode(task.error)}>
             <summary>{t('recover.more')}</summary>
             <Stack gap="lg">
               <EvidenceField documents={documents} onChange={setDocuments} />

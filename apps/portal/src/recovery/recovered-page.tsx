@@ -115,7 +115,7 @@ export function RecoveredPage(props: {
   const { mutate: refresh, error: refreshError } = useMutation({
     mutationFn: async () => {
       const latest = await portalClient().claimStatus(claimId);
-      if (report !== null && isPartialReport(report, latest)) throw new PartialReportError();
+      if (report !== null && isPartialReport(report, latest)) throw new PartialReportError(latest);
       return latest;
     },
     onSuccess: (latest) => setOpened((before) => ({ ...before, report: latest })),

@@ -4,6 +4,7 @@ import { isOtherKeysError } from '@wardkeep/client/internal';
 import { errorCode, ErrorNotice } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { OtherKeysNotice } from '../shell/other-keys-notice.js';
+import { PartialReportError } from './partial-report.js';
 
 /** Explains why the claim status could not be refreshed. */
 export function StaleStatusNotice(props: {
@@ -18,7 +19,7 @@ export function StaleStatusNotice(props: {
   if (data !== undefined && errorCode(error) === 'TOO_FEW_GUARDIANS') {
     return (
       <Text size="sm" c="dimmed" role="status">
-        {t('claim.notReached')}
+        {t(error instanceof PartialReportError && error.isBusy ? 'claim.askedToWait' : 'claim.notReached')}
       </Text>
     );
   }

@@ -19,7 +19,7 @@ export function usePolledReport<Report extends PolledReport>(
       const shown = client.getQueryData<Report>(queryKey);
       if (shown === undefined) return ask(signal);
       const latest = await askBetweenTasks(() => ask(signal));
-      if (isPartialReport(shown, latest)) throw new PartialReportError();
+      if (isPartialReport(shown, latest)) throw new PartialReportError(latest);
       return latest;
     },
     enabled: isAsked,

@@ -20,3 +20,8 @@ describe("a guardian's vote", () => {
     },
   );
 });
+
+it('does not show a guardian as offline that has asked to wait', () => {
+  const guardians = [{ index: 1, outcome: 'unreachable', code: 'RATE_LIMITED' }] as const;
+  expect(voteStatus(1, { status: 'open', approvals: [], rejections: [], guardians })).toBe('open');
+});

@@ -1,4 +1,4 @@
-import type { ClaimSummary } from '@wardkeep/client/internal';
+import { type ClaimSummary, isOffline } from '@wardkeep/client/internal';
 
 /** `open` and `offline` mean that the vote is still wanted; `undecided`, that the claim no longer needs it. */
 export type VoteStatus = 'approved' | 'rejected' | 'offline' | 'open' | 'undecided';
@@ -10,5 +10,5 @@ export function voteStatus(
   if (report.approvals.some((each) => each === index)) return 'approved';
   if (report.rejections.some((each) => each === index)) return 'rejected';
   if (report.status !== 'open') return 'undecided';
-  return report.guardians.find((each) => each.index === index)?.outcome === 'unreachable' ? 'offline' : 'open';
+  return report.guardians.some((each) => each.index === index && isOffline(each)) ? 'offline' : 'open';
 }

@@ -4,6 +4,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Icon } from '../components/icon.js';
 import { errorCode, errorDetail } from './error-code.js';
+import { RetryWait } from './retry-wait.js';
 
 interface ErrorNoticeProps {
   /** Nothing is rendered for null and undefined. */
@@ -33,6 +34,7 @@ export function ErrorNotice({ error, ownMessages, children }: ErrorNoticeProps):
     <Alert color="red" variant="light" role="alert" icon={<Icon name="warning" />} title={say('title')}>
       <Stack gap="xs">
         <Text size="sm">{say('next')}</Text>
+        <RetryWait reason={error} />
         <details>
           <summary>{t('details', { ns: 'ui' })}</summary>
           <Text size="xs" c="dimmed" className="ward-mono">

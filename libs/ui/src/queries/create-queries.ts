@@ -6,9 +6,9 @@ const CONNECTION_CODES = ['UNREACHABLE', 'GUARDIAN_UNREACHABLE', 'TOO_FEW_GUARDI
 const RETRY_STEP_MS = 5000;
 const LONGEST_RETRY_MS = 30_000;
 
-/** `fetch` and `import` report a lost connection as a TypeError. */
+/** `fetch` and `import` report a lost connection as a TypeError. Guardians that ask to wait give their own code. */
 const lacksConnection = ({ state: { error } }: Query): boolean =>
-  error instanceof TypeError || CONNECTION_CODES.includes(errorCode(error));
+  error instanceof TypeError || error?.name === 'TooFewGuardiansError' || CONNECTION_CODES.includes(errorCode(error));
 
 /**
  * A query that failed for lack of a connection repeats itself until it succeeds. An action is never queued: it fails at

@@ -1,5 +1,5 @@
 import { Alert, Button, Stack, Text } from '@mantine/core';
-import type { ResumeOptions } from '@wardkeep/client/internal';
+import { isPassingCode, type ResumeOptions } from '@wardkeep/client/internal';
 import type { BackupId } from '@wardkeep/protocol/internal';
 import { ConfirmByHold, errorCode, ErrorNotice, Hint, Icon, Page, SectionCard, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
@@ -92,7 +92,7 @@ export default function EnrolmentPage(): React.JSX.Element {
   // This page already explains that too few guardians were reached.
   const error = task.error ?? (refusal?.code === 'TOO_FEW_GUARDIANS' ? null : refusal);
   const isWaiting =
-    enrolment.isWaiting === true && (error === null || error === undefined || errorCode(error) === 'TOO_FEW_GUARDIANS');
+    enrolment.isWaiting === true && (error === null || error === undefined || isPassingCode(errorCode(error)));
   const isEnough = enrolment.isCommitted || enrolment.receipts.length >= size.minReceipts;
   const offersNoSpare = canGoWithoutSpare && !isEnough && enrolment.receipts.length >= size.approvalThreshold;
   const missing = size.guardians - enrolment.receipts.length;

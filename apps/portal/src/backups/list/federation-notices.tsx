@@ -7,6 +7,7 @@ import { Link } from 'react-router';
 import { OtherKeysNotice } from '../../shell/other-keys-notice.js';
 import { areAllHeld } from '../all-held.js';
 import { useCheckUp } from '../use-check-up.js';
+import { UnheardReasonNotice } from './unheard-reason-notice.js';
 
 /** Reports that guardians joined or left. Those who left are only counted: the device no longer has their names. */
 export function MovedNotice({ federation }: { readonly federation: FederationView }): React.JSX.Element | null {
@@ -69,15 +70,16 @@ export function AttendedNotice({ attended, federation }: AttendedNoticeProps): R
 
 /** Warns that claims may have gone unnoticed, and says why. */
 export function UnheardNotice({
-  found: { isHeard, clockAheadMs, outcomes },
+  found: { isHeard, unheardReason, clockAheadMs, outcomes },
 }: {
-  readonly found: Pick<CheckUpResult, 'isHeard' | 'clockAheadMs' | 'outcomes'>;
+  readonly found: Pick<CheckUpResult, 'isHeard' | 'unheardReason' | 'clockAheadMs' | 'outcomes'>;
 }): React.JSX.Element | null {
   const { t } = useTranslation();
   const format = useFormat();
   const now = useNow(60_000);
   if (isHeard) return null;
   if (haveOtherKeys(outcomes)) return <OtherKeysNotice reader="owner" />;
+  if (unheardReason !== undefined) return <UnheardReasonNotice reason={unheardReason} />;
   return (
     <Alert
       color="red"

@@ -1,12 +1,10 @@
 import { Alert, Stack, Text, TextInput } from '@mantine/core';
+import { TooFewGuardiansError } from '@wardkeep/client/internal';
 import { ConfirmByHold, errorCode, ErrorNotice, Icon } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useSearchParams } from 'react-router';
 import { useTask } from '../../device/use-task.js';
-
-/** The errors after which a veto is pending. */
-const UNCONFIRMED = ['TOO_FEW_GUARDIANS', 'FEDERATION_SPLIT'];
 
 /**
  * Stops a claim that this device cannot see. It knows the claim from the link that opened the page, or from one that she pastes,
@@ -30,7 +28,8 @@ export function VetoFromWarning(): React.JSX.Element {
       </Alert>
     );
   }
-  const isPending = UNCONFIRMED.some((code) => code === errorCode(task.error));
+  const isPending = task.error instanceof TooFewGuardiansError || errorCode(task.error) === 'FEDERATION_SPLIT';
+  const hasReason = task.error instanceof TooFewGuardiansError && task.error.code !== 'TOO_FEW_GUARDIANS';
   return (
     <Alert color="red" variant="light" icon={<Icon name="warning" />} title={t('warned.title')}>
       <Stack gap="sm">
@@ -43,9 +42,8 @@ export function VetoFromWarning(): React.JSX.Element {
           <Text fw={700} role="status">
             {t('warned.sent')}
           </Text>
-        ) : (
-          <ErrorNotice error={task.error} />
-        )}
+        ) : null}
+        {isPending && !hasReason ? null : <ErrorNotice error={task.error} />}
         <ConfirmByHold color="red" label={t('alarm.veto')} loading={task.isRunning} onConfirm={veto} />
       </Stack>
     </Alert>

@@ -5,6 +5,7 @@ import {
   type ClaimStatusReport,
   type ClaimSummary,
   type HeirsBackupStatus,
+  isOffline,
 } from '@wardkeep/client/internal';
 import { type ClosedStatus, isClosedStatus } from '@wardkeep/protocol/internal';
 
@@ -170,5 +171,5 @@ export function guardianMark(
     stage === 'rejected';
   if (showsVotes && isAmong(report.approvals)) return 'approved';
   if (showsVotes && isAmong(report.rejections)) return 'rejected';
-  return report.guardians.some((each) => each.index === index && each.outcome === 'unreachable') ? 'offline' : null;
+  return report.guardians.some((each) => each.index === index && isOffline(each)) ? 'offline' : null;
 }

@@ -1,7 +1,7 @@
 import { Alert, Anchor, Button, Stack, Text, TextInput } from '@mantine/core';
 import type { FederationView } from '@wardkeep/client/browser';
 import { findClaimCode, isClosedStatus } from '@wardkeep/protocol/internal';
-import { AS_TYPED, ErrorNotice, Icon, Page, readableIdentity, SectionCard, UnsavedInputGuard } from '@wardkeep/ui';
+import { AS_TYPED, Icon, Page, readableIdentity, SectionCard, UnsavedInputGuard } from '@wardkeep/ui';
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, useNavigate } from 'react-router';
@@ -15,6 +15,7 @@ import { claimOf, type HeirsDraft, NO_DRAFT, withPaper } from './draft.js';
 import { FindGuardians } from './find-guardians.js';
 import { GuardianList } from './guardian-list.js';
 import { DeadForm, SelfForm } from './who-form.js';
+import { needsAdmissionCode, OpenClaimError } from '../../recovery/open-claim-error.js';
 import { fullName } from '../../shell/full-name.js';
 
 /** Empty until a federation is chosen. */
@@ -142,7 +143,7 @@ export default function OpenPage(): React.JSX.Element {
   return (
     <UnsavedInputGuard key="self" isStored={false}>
       <Page title={t('heirs.selfTitle')} text={t('heirs.selfText')}>
-        <ErrorNotice error={task.error} />
+        <OpenClaimError error={task.error} />
         <SelfForm
           self={draft.self}
           onTyped={(self) => keep({ ...draft, self })}
@@ -152,7 +153,7 @@ export default function OpenPage(): React.JSX.Element {
           emailHint={t('heirs.emailHint')}
         >
           <Deceased draft={draft} onChange={() => setPlace({ who: 'dead', federation })} />
-          <details className="ward-details">
+          <details className="ward-details" open={needsAdmissionCode(task.error)}>
             <summary>{t('heirs.hasCode')}</summary>
             <Stack gap="md">
               <TextInput
