@@ -26,7 +26,8 @@ beforeAll(async () => {
       'claim-place': { perMinute: 1 / 1440, burst: 1 },
     };
     await writeFile(path, JSON.stringify({ ...file, rateLimits, loopbackRateFactor: 1 }));
-    await node.restart();
+    await node.stop();
+    await node.start();
   }
   for (const node of federation.nodes) await node.untilReady();
 }, 120_000);

@@ -32,7 +32,9 @@ export class CatchUpService {
   ) {
     this.#startedAt = clock.now();
     taskRegistry.onShutdown('interrupt', () => this.#stopping.abort());
-    taskRegistry.onShutdown('drain', async () => void (await Promise.all(this.#pulling.values())));
+    taskRegistry.onShutdown('drain', async () => {
+      await Promise.all(this.#pulling.values());
+    });
   }
 
   /**
