@@ -1,11 +1,11 @@
 #!/usr/bin/env python3
 """Recover a person's secrets from Wardkeep share files, with nothing but Python 3.9 or later.
 
-    python3 wardkeep_open.py --heirs --out recovered ada.wkshare ben.wkshare chen.wkshare
+    python3 wardkeep_open.py --out recovered ada.wkshare ben.wkshare chen.wkshare
 
 Give it every share file that you have, or folders of them: it uses those that combine. It asks for the owner's name
-and date of birth, the guardians' rescue sheets or passphrases, and the phrase left to the heirs (without --heirs, the
-owner's memorable information). It takes seconds if libargon2 is installed, and minutes otherwise.
+and date of birth, the guardians' rescue sheets or passphrases, and the phrase left to the heirs or the owner's
+memorable information. It takes seconds if libargon2 is installed, and minutes otherwise.
 
 Use an offline computer that you trust: the secrets are written unencrypted, and Python neither wipes its memory nor
 computes in constant time. The format is specified in "Opening share files" (opening.md).
@@ -81,8 +81,7 @@ ADVICE = {
     "SHARE_FILE_UNKNOWN": "This is not a share file. Use the guardian's .wkshare file, unpacked from any archive.",
     "SHARE_UNFIT": "A share is missing or fails verification. Add another guardian's file.",
     "TEXT_MALFORMED": "Save this file as plain text, in UTF-8.",
-    "WRONG_MEMORABLE": "The words do not open the backup. Check spelling and punctuation. Use --heirs for the "
-                       "heirs' phrase, and omit it for the owner's own words.",
+    "WRONG_MEMORABLE": "The words do not open the backup. Check spelling and punctuation.",
 }
 CAUTIONS = {
     "replaced": "A later version replaced this one. If it is not listed, ask for newer files or try a later name.",
@@ -1276,11 +1275,21 @@ def find_cautions(file: ShareFile, version: str, body: Json, epoch: int, held_at
     }
 
 
-def open_version(files: list[ShareFile], version: str, body: Json, heirs: bool, ask_words: Callable[[], str]) -> Json:
+def open_version(files: list[ShareFile], version: str, body: Json, paths: list[str], ask_words: Callable[[], str]) -> Json:
+    """Opens it by the first path that fits. Damage may hide the right one, so it is reported before wrong words."""
+    require(body["header"]["suite"] in ("wardkeep-1", "wardkeep-2") and paths, "BACKUP_UNSUPPORTED")
+    errors = []
+    for path in paths:
+        try:
+            with failing_as("BACKUP_DAMAGED"):
+                return open_path(files, version, body, path, ask_words)
+        except OpenError as error:
+            errors.append(error)
+    raise min(errors, key=lambda error: error.code == "WRONG_MEMORABLE")
+
+
+def open_path(files: list[ShareFile], version: str, body: Json, path: str, ask_words: Callable[[], str]) -> Json:
     header, federation = body["header"], {"federationId": body["federationId"]}
-    require(header["suite"] in ("wardkeep-1", "wardkeep-2"), "BACKUP_UNSUPPORTED")
-    preferred, other = ("inheritance", "recovery") if heirs else ("recovery", "inheritance")
-    path = preferred if header["paths"].get(preferred) else other
     holders = [file for file in files if version in file.sealed_parts]
     epoch, k, s, encrypted_key = combine_shares(holders, version, body, path)
     lock = header["paths"][path]
@@ -1300,7 +1309,7 @@ def open_version(files: list[ShareFile], version: str, body: Json, heirs: bool, 
     return {"path": path, "unlock": lock["unlock"], "heldAt": held_at, "cautions": cautions, **parse_bundle(padded)}
 
 
-def open_versions(files: list[ShareFile], heirs: bool, ask_words: Callable[[], str]) -> tuple[list[Json], list[Json]]:
+def open_versions(files: list[ShareFile], ask_words: Callable[[], str]) -> tuple[list[Json], list[Json]]:
     """Follows "Versions", for the files of one federation and format."""
     bodies = {version: find_manifest(files, version) for version in {v for file in files for v in file.sealed_parts}}
     failed: list[Json] = [{"manifestId": v, "code": "BACKUP_DAMAGED"} for v, body in bodies.items() if not body]
@@ -1312,24 +1321,36 @@ def open_versions(files: list[ShareFile], heirs: bool, ask_words: Callable[[], s
         holders = [file for file in files if version in file.sealed_parts]
         about["files"] = [file.name for file in holders]
         about["unfinished"] = all(not file.early and file.rows[version]["status"] == "staged" for file in holders)
-        newer = [[secret["bytes"] for secret in other["secrets"]] for other in opened
+        newer = [other for other in opened
                  if other["backupId"] == backup and not (about["unfinished"] or other["unfinished"])
                  and all(caution["reason"] != "disputed" for caution in other["cautions"])]
-        if newer and not files[0].early:
+        is_replaced = newer and not files[0].early
+        if is_replaced and any(other["unlock"] != "quorum" for other in newer):
             continue
         try:
             with failing_as("BACKUP_DAMAGED"):
-                result = open_version(files, version, body, heirs, ask_words)
-            if [secret["bytes"] for secret in result["secrets"]] not in newer:
+                locks = body["header"]["paths"]
+                paths = [path for path in ("recovery", "inheritance") if locks.get(path)]
+                worded = [path for path in paths if locks[path]["unlock"] != "quorum"]
+                if is_replaced and not (worded and ask_words()):
+                    continue
+                wordless = [] if is_replaced else [path for path in paths if path not in worded]
+                result = open_version(files, version, body, worded + wordless, ask_words)
+            if is_replaced or all(bytes_of(result) != bytes_of(other) for other in newer):
                 opened.append(about | result)
         except OpenError as error:
-            failed.append(about | {"code": error.code})
+            if not (is_replaced and error.code == "WRONG_MEMORABLE"):
+                failed.append(about | {"code": error.code})
     return opened, failed
 
 
-def recover(files: list[ShareFile], heirs: bool, ask_words: Callable[[], str]) -> tuple[list[Json], list[Json]]:
+def bytes_of(version: Json) -> list[bytes]:
+    return [secret["bytes"] for secret in version["secrets"]]
+
+
+def recover(files: list[ShareFile], ask_words: Callable[[], str]) -> tuple[list[Json], list[Json]]:
     """Returns the versions that opened, and those that did not. Raises if none opened."""
-    results = [open_versions([file for file in files if (file.federation, file.early) == kind], heirs, ask_words)
+    results = [open_versions([file for file in files if (file.federation, file.early) == kind], ask_words)
                for kind in sorted({(file.federation, file.early) for file in files})]
     opened, failed = ([version for result in results for version in result[side]] for side in (0, 1))
     erased = "this person's were erased, so ask for older files" if any(file.rows for file in files) else ""
@@ -1491,12 +1512,12 @@ def offer_passphrases(known: list[str], path: str) -> Iterator[str]:
         say(ADVICE["PASSPHRASE_WRONG"])
 
 
-def recover_with_prompts(files: list[ShareFile], heirs: bool) -> tuple[list[Json], list[Json]]:
+def recover_with_prompts(files: list[ShareFile]) -> tuple[list[Json], list[Json]]:
     """Asks for words only if a backup needs them, and again while they are wrong."""
-    question = "The heirs' phrase" if heirs else "The owner's memorable information"
+    question = "The heirs' phrase, or the owner's memorable information"
     while True:
         try:
-            return recover(files, heirs, functools.cache(lambda: ask_secret(question)))
+            return recover(files, functools.cache(lambda: ask_secret(question)))
         except OpenError as error:
             if "MEMORABLE" not in error.code or error.code == "MEMORABLE_MISSING":
                 raise
@@ -1552,7 +1573,6 @@ def parse_arguments(arguments: Sequence[str] | None) -> argparse.Namespace:
                                      allow_abbrev=False)
     option = parser.add_argument
     option("files", nargs="+", metavar="SHARE_FILE", help="guardians' .wkshare files of any dates, or folders of them")
-    option("--heirs", action="store_true", help="open with the heirs' phrase instead of the owner's words")
     option("--out", type=Path, default="recovered", metavar="FOLDER", help="for the secrets (default: recovered)")
     option("--identity-file", metavar="FILE", help="JSON: surname, givenNames, dateOfBirth, optional cyrillicLanguage")
     option("--memorable-file", metavar="FILE", help="holds the memorable information or the heirs' phrase")
@@ -1582,9 +1602,9 @@ def run(options: argparse.Namespace) -> None:
     say(f"Searching for {describe_identity(identity)} (names are simplified and sorted)")
     files = read_share_files(paths, lambda path: Keys(offer_passphrases(known, path), sheets), identity)
     if options.memorable_file:
-        opened, failed = recover(files, options.heirs, lambda: words)
+        opened, failed = recover(files, lambda: words)
     else:
-        opened, failed = recover_with_prompts(files, options.heirs)
+        opened, failed = recover_with_prompts(files)
     write_secrets(opened, options.out)
     if failed:
         say("Some versions did not open (see above), so these secrets may be incomplete or out of date.")

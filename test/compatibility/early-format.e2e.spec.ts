@@ -69,7 +69,7 @@ describe('nodes of the early format', () => {
     expect([read('seed').toString(), read('seed.2').toString()]).toEqual(['second backup', 'first backup']);
 
     const shares = ['bruno.wkshare', write('chen.wkshare', frozenExport(3))];
-    await recover(shares, OWNERS.testator, 'For the heirs: ٤٢ İstanbul.', '--out', 'will', '--heirs');
+    await recover(shares, OWNERS.testator, 'For the heirs: ٤٢ İstanbul.', '--out', 'will');
     expect(read('will').toString()).toBe('the will');
   }, 120_000);
 

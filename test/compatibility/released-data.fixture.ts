@@ -142,7 +142,7 @@ function defineTests(release: Release): void {
     const guardians = name === 'renewed' ? set.guardians.slice(0, -1) : set.guardians.slice(1);
     const shares = ['--share', ...guardians.map(({ index }) => frozen.shareFile(index))];
     const who = ['--identity-file', cli.file(identity), '--memorable-file', cli.file(memorable)];
-    const options = [...frozen.passphraseOptions(1), '--out', cli.newPath(), ...(name === 'will' ? ['--heirs'] : [])];
+    const options = [...frozen.passphraseOptions(1), '--out', cli.newPath()];
     const { backups } = await cli.run('emergency', 'recover', ...shares, ...who, ...options);
     expect(backups).toHaveLength(1);
     expect(readSecrets(backups[0].secrets)).toEqual(secrets);

@@ -70,18 +70,18 @@ describeWith(['python3'], 'share files of a federation with backups of both suit
 
   describe.each(['before', 'after'])('%s a reshare', (when) => {
     it.each([
-      ['memorable information', ADA, 'the BLUE boat', false, ['suite 1', 'suite 2']],
-      ['a numbered phrase', ADA, NUMBERED, true, ['suite 2']],
-      ['an omitted Amharic full stop', TSEHAY, 'ሰማዩ ሰፊ ነው', false, ['Amharic']],
-      ['an added Amharic full stop', TSEHAY, 'ውሃ ዳቦ።', true, ['Amharic']],
-      ['another spelling', { ...RUI, givenNames: 'Md.Jamal' }, WORDS, false, ['spaced']],
-      ['no words', RUI, null, true, ['no words']],
-    ])('open with %s, in the client and in the opener', async (_, identity, memorable, isOfHeirs, expected) => {
+      ['memorable information', ADA, 'the BLUE boat', ['suite 1', 'suite 2']],
+      ['a numbered phrase', ADA, NUMBERED, ['suite 2']],
+      ['an omitted Amharic full stop', TSEHAY, 'ሰማዩ ሰፊ ነው', ['Amharic']],
+      ['an added Amharic full stop', TSEHAY, 'ውሃ ዳቦ።', ['Amharic']],
+      ['another spelling', { ...RUI, givenNames: 'Md.Jamal' }, WORDS, ['spaced']],
+      ['no words', RUI, null, ['no words']],
+    ])('open with %s, in the client and in the opener', async (_, identity, memorable, expected) => {
       const shares = files.get(when)!.map((name) => ({ name, file: createReadStream(name), passphrase: null }));
-      const { backups } = await recoverFromShares({ shares, identity, memorable, isOfHeirs }, Date.now());
+      const { backups } = await recoverFromShares({ shares, identity, memorable }, Date.now());
       expect(backups.map(({ secrets }) => textOf(secrets)).sort()).toEqual(expected);
       expect(backups[0]!.isUnauthenticated).toBe(memorable === null ? true : undefined);
-      const opened = await runOpener(files.get(when)!, { identity, memorable, isOfHeirs });
+      const opened = await runOpener(files.get(when)!, { identity, memorable });
       expect(textsOf(opened).sort()).toEqual(expected);
     });
   });
@@ -98,7 +98,7 @@ describeWith(['python3'], 'share files of a federation with backups of both suit
     );
     await saveFiles('unfinished');
 
-    const input = { identity, memorable, isOfHeirs: false };
+    const input = { identity, memorable };
     const shares = files.get('unfinished')!.map((name) => ({ name, file: createReadStream(name), passphrase: null }));
     const { backups } = await recoverFromShares({ shares, ...input }, Date.now());
     expect(backups.map((each) => [textOf(each.secrets), each.isUnfinished])).toEqual([

@@ -8,7 +8,9 @@ import { ageRecipientOf, encryptAge, encryptAgeTo, SecretBytes, systemRng } from
 import {
   createRescueSheet,
   encodeRescueSheet,
+  normalizeMemorable,
   printedRescueSheet,
+  QUORUM_PHRASE,
   type RescueSheet,
   rootKeyFingerprint,
 } from '@wardkeep/protocol/internal';
@@ -21,12 +23,12 @@ import { describeWith } from '../support/prerequisites.js';
 import { runOpener } from './run-opener.js';
 
 type Version = Awaited<ReturnType<typeof heldBy>>;
-type Keys = { sheets?: string[]; passphrases?: string[] };
+type Keys = { sheets?: string[]; passphrases?: string[]; memorable?: string | null };
 type Files = (Buffer | Promise<Buffer>)[];
 
 const federation = buildFederation({ guardians: 3 });
 const foreign = buildFederation({ guardians: 3, seed: 'another' });
-const person = { identity: IDENTITY, memorable: MEMORABLE, isOfHeirs: false };
+const person = { identity: IDENTITY, memorable: MEMORABLE };
 let [first, second, moved, abroad] = [] as unknown as [Version, Version, Version, Version];
 let later: TestFederation;
 
@@ -174,6 +176,19 @@ describeWith(['python3'], 'a pile of files', () => {
       ['RESCUE_SHEET_MISSING', () => [file(1, [first]), copyFor(newSheet(), 2)]],
     ])('fails with %s', async (code, files) => {
       await expect(open(files())).rejects.toThrow(code);
+    });
+
+    it('opens an inherited backup with either words, and one behind a renewal that needs none', async () => {
+      const phrase = { unlock: 'phrase', memorable: normalizeMemorable('for my heirs') } as const;
+      const hers = await sealFor(federation, MEMORABLE, undefined, undefined, phrase);
+      const his = await sealFor(federation, 'words of a thief', undefined, hers, {
+        unlock: 'quorum',
+        memorable: normalizeMemorable(QUORUM_PHRASE),
+      });
+      const held = await Promise.all([hers, his].map((each, day) => heldBy(federation, each, day)));
+      const openWith = (memorable: string | null) => open([file(1, held), file(2, held)], { memorable });
+      for (const typed of [MEMORABLE, 'for my heirs']) expect(await openWith(typed)).toEqual(['2', '1']);
+      expect(await openWith(null)).toEqual(['2']);
     });
 
     it('finds the sheet of each copy, scanned or typed with lookalikes', async () => {

@@ -32,17 +32,17 @@ describeWith(['python3'], 'the Python opener', () => {
       const guardians = name === 'renewed' ? set.guardians.slice(0, -1) : set.guardians.slice(1);
       const files = guardians.map(({ index }) => join(folder, `shares/${index}.wkshare`));
       const passphrases = guardians.flatMap(({ sharePassphrase }) => sharePassphrase ?? []);
-      const { backups } = await runOpener(files, { ...set[name], passphrases, isOfHeirs: name === 'will' });
+      const { backups } = await runOpener(files, { ...set[name], passphrases });
       expect(backups).toEqual([set[name].secrets]);
     });
   });
 
   it.each([
-    ['rotating', 'old words', false, ['version 2', 'version 1']],
-    ['testator', 'For the heirs: ٤٢ İstanbul.', true, ['the will']],
-    ['quorum', null, true, ['opens without words']],
-  ] as const)('opens the %s backup of the early format', async (name, memorable, isOfHeirs, expected) => {
-    const opened = await runOpener([3, 2].map(frozenExport), { identity: OWNERS[name], memorable, isOfHeirs });
+    ['rotating', 'old words', ['version 2', 'version 1']],
+    ['testator', 'For the heirs: ٤٢ İstanbul.', ['the will']],
+    ['quorum', null, ['opens without words']],
+  ] as const)('opens the %s backup of the early format', async (name, memorable, expected) => {
+    const opened = await runOpener([3, 2].map(frozenExport), { identity: OWNERS[name], memorable });
     expect(textsOf(opened)).toEqual(expected);
   });
 });

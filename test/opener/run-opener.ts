@@ -40,7 +40,6 @@ export async function callOpener(expression: string, inputs: readonly unknown[],
 export interface OpenerInput {
   readonly identity: IdentityInput;
   readonly memorable: string | null;
-  readonly isOfHeirs?: boolean;
   readonly passphrases?: readonly string[];
   readonly sheets?: readonly string[];
   /** Python's arguments before the opener's path. */
@@ -61,7 +60,7 @@ interface Opened {
  * @throws Error with the opener's last line, which begins with a code
  */
 export async function runOpener(shares: readonly (string | Uint8Array)[], input: OpenerInput): Promise<Opened> {
-  const { identity, memorable, isOfHeirs = false, passphrases = [], sheets = [], wrapper = [] } = input;
+  const { identity, memorable, passphrases = [], sheets = [], wrapper = [] } = input;
   const folder = mkdtempSync(join(tmpdir(), 'wardkeep-opener-'));
   const file = (name: string, content: string | Uint8Array): string => {
     writeFileSync(join(folder, name), content);
@@ -76,7 +75,6 @@ export async function runOpener(shares: readonly (string | Uint8Array)[], input:
     args.push(...passphrases.flatMap((text, at) => ['--passphrase-file', file(`passphrase-${at}`, text)]));
     args.push(...sheets.flatMap((text, at) => ['--sheet', file(`sheet-${at}`, text)]));
     if (memorable !== null) args.push('--memorable-file', file('words', memorable));
-    if (isOfHeirs) args.push('--heirs');
     const { isOk, stdout, stderr } = await python(args);
     if (!isOk) throw new Error(stderr.trim().split('\n').at(-1));
     const listed = JSON.parse(stdout) as { backups: (Version & { secrets: { label: string; file: string }[] })[] };

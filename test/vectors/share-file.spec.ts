@@ -48,7 +48,7 @@ describe('frozen share files of earlier releases', () => {
     const files = shares.map((file, at) => {
       return { name: String(at), file: chunksOf(gunzipSync(Buffer.from(file, 'base64'))), passphrase: null };
     });
-    const input = { shares: files, identity, memorable, isOfHeirs: false };
+    const input = { shares: files, identity, memorable };
     const { backups } = await recoverFromShares(input, Date.UTC(2027, 0, 1));
     expect(backups.map(({ secrets }) => secrets.map(({ bytes }) => fromUtf8(bytes.reveal())))).toEqual([[seed]]);
   });

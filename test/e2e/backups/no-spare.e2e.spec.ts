@@ -165,7 +165,7 @@ describe('while the guardian is down', () => {
       const files = [1, 2, 3].map((index) => federation.world.path(`${index}.wkshare`));
       for (const [at, out] of files.entries())
         await mustSucceed('guardian', 'backup', '--dir', federation.at(at + 1).folder, '--out', out, '--unencrypted');
-      const input = { identity: ada.identity, memorable, isOfHeirs: false };
+      const input = { identity: ada.identity, memorable };
       const shares = files.map((name) => ({ name, file: createReadStream(name), passphrase: null }));
       const { backups } = await recoverFromShares({ shares, ...input }, Date.now());
       expect(backups.map((each) => [textOf(each.secrets), each.isUnfinished])).toEqual([[ada.seed, undefined]]);

@@ -179,7 +179,7 @@ describe("when a guardian's database is rolled back", () => {
         return { name, file: createReadStream(name) as AsyncIterable<Buffer>, passphrase: null };
       });
       const { identity } = person;
-      const nothing = recoverFromShares({ shares: given, identity, memorable: null, isOfHeirs: false }, Date.now());
+      const nothing = recoverFromShares({ shares: given, identity, memorable: null }, Date.now());
       await expect(nothing).rejects.toMatchObject({ code: 'MEMORABLE_MISSING' });
     });
 

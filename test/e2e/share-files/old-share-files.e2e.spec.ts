@@ -22,7 +22,7 @@ describe('when all guardians have destroyed their old keys after a reshare', () 
   function open(files: readonly string[]) {
     const shares = files.map((name) => ({ name, file: createReadStream(name), passphrase: null }));
     const { identity, memorable } = person;
-    return recoverFromShares({ shares, identity, memorable, isOfHeirs: false }, Date.now());
+    return recoverFromShares({ shares, identity, memorable }, Date.now());
   }
 
   beforeAll(async () => {

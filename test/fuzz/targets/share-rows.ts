@@ -56,7 +56,7 @@ const withSuccessor = (table: string, rows: Row[]): Row[] =>
 async function read(lines: Uint8Array): Promise<unknown> {
   const file = { name: 'ada.wkshare', file: streamOf(withEnd(lines)), passphrase: null };
   const share = await readShare(file, { passphrases: [], sheets: [] }, LOOKUPS);
-  return 'membership' in share ? findVersions([share], false).backups : [...share.versions];
+  return 'membership' in share ? findVersions([share]).backups : [...share.versions];
 }
 
 export const target: FuzzTarget = {

@@ -90,7 +90,6 @@ export class SurvivalCheck {
       sheets: [...new Set(pile.flatMap(({ sheet }) => (sheet === null ? [] : encodeRescueSheet(sheet))))],
       identity: enrolledNameOf(version.item.owner),
       memorable: version.phrases.recovery,
-      isOfHeirs: false,
     };
     try {
       const { backups } = await recoverFromShares(input, Date.now());

@@ -15,7 +15,7 @@ import { OPENER_FILES } from '@wardkeep/protocol/internal';
 import { incompleteLine } from '../command/advice.js';
 import { defineCommand, type Session, type CommandOutcome } from '../command/define-command.js';
 import { failureOf } from '../command/failure.js';
-import { readMemorable } from '../input/ask-secret.js';
+import { askSecret, readMemorable } from '../input/ask-secret.js';
 import { toFileError } from '../input/file-error.js';
 import { IDENTITY_HELP, readStoredIdentity } from '../input/identity.js';
 import { NewFiles, writeNewFile } from '../input/out-file.js';
@@ -38,9 +38,16 @@ const OPTIONS = {
   '--passphrase-file <file...>': 'files with one passphrase each, in any order (- for stdin; prompts if omitted)',
   '--identity-file <file>': "the owner's identity (- for stdin; prompts if omitted)",
   '--memorable-file <file>': "the owner's memorable information, or the heirs' phrase (prompts if omitted)",
-  '--heirs': 'open the backups as an heir',
   '--out <file>': 'new file for the secret (further secrets get a numeric suffix), or an existing folder',
 } as const;
+
+/** @returns null if none are given, since a backup may need none */
+async function readWords(file: string | undefined, terminal: Terminal): Promise<string | null> {
+  if (file !== undefined) return readMemorable(file, terminal, { isNew: false });
+  if (!terminal.isInteractive) return null;
+  const typed = await askSecret(terminal, "Memorable information, or the heirs' phrase (hidden; Enter if none): ");
+  return typed === '' ? null : typed;
+}
 
 /** If nothing opens, it lists the files before the error: they show what to ask the guardians for. */
 async function recover(input: EmergencyInput, terminal: Terminal): Promise<EmergencyFindings> {
@@ -137,20 +144,17 @@ export function addEmergencyCommands(program: Command, session: Session): void {
       passphraseFile: z.array(z.string()).default([]),
       identityFile: z.string().optional(),
       memorableFile: z.string().optional(),
-      heirs: z.boolean().default(false),
       out: z.string(),
     }),
     async run({ options, terminal }) {
-      const { sheet, identityFile, memorableFile, passphraseFile, heirs, out } = options;
+      const { sheet, identityFile, memorableFile, passphraseFile, out } = options;
       requireOneStandardInput(identityFile, memorableFile, ...passphraseFile, ...sheet);
       const outputs = await SecretFiles.reserve(out, MAX_SECRETS);
       try {
         const pile = await collectPile(options, terminal);
-        const identity = await readStoredIdentity(identityFile, terminal, heirs ? 'the owner' : undefined);
-        const what = heirs ? 'phrase' : 'memorable';
-        const isAsked = memorableFile !== undefined || terminal.isInteractive || !heirs;
-        const memorable = isAsked ? await readMemorable(memorableFile, terminal, { isNew: false, what }) : null;
-        return await writeBackups(await recover({ ...pile, identity, memorable, isOfHeirs: heirs }, terminal), outputs);
+        const identity = await readStoredIdentity(identityFile, terminal, 'the owner');
+        const memorable = await readWords(memorableFile, terminal);
+        return await writeBackups(await recover({ ...pile, identity, memorable }, terminal), outputs);
       } finally {
         await outputs.release();
       }

@@ -1,4 +1,4 @@
-import { Alert, Button, List, Loader, PasswordInput, Stack, Switch, Text } from '@mantine/core';
+import { Alert, Button, List, Loader, PasswordInput, Stack, Text } from '@mantine/core';
 import {
   type EmergencyFindings,
   type IncompleteVersion,
@@ -141,7 +141,6 @@ export function EmergencyPage(): React.JSX.Element {
   const [reports, setReports] = useState<readonly ShareFileReport[]>([]);
   const [person, setPerson] = useState(NOBODY);
   const [memorable, setMemorable] = useState('');
-  const [isOfHeirs, setOfHeirs] = useState(false);
   const [isWorking, setWorking] = useState(false);
   const [error, setError] = useState<unknown>(null);
   const [found, setFound] = useState<EmergencyFindings | null>(null);
@@ -158,7 +157,7 @@ export function EmergencyPage(): React.JSX.Element {
       const typed = memorable === '' ? null : memorable;
       const onFile = (report: ShareFileReport): void => setReports((known) => [...known, report]);
       const pile = { shares: read, sheets: sheets.map(({ text }) => text), onFile };
-      setFound(await recoverFromShares({ ...pile, identity, memorable: typed, isOfHeirs }, Date.now()));
+      setFound(await recoverFromShares({ ...pile, identity, memorable: typed }, Date.now()));
     } catch (thrown) {
       setError(thrown);
     } finally {
@@ -183,10 +182,9 @@ export function EmergencyPage(): React.JSX.Element {
           if (!isWorking) void recover(identity);
         }}
       >
-        <Switch label={t('heirs')} checked={isOfHeirs} onChange={(event) => setOfHeirs(event.currentTarget.checked)} />
         <PasswordInput
-          label={t(isOfHeirs ? 'phrase' : 'memorable')}
-          description={isOfHeirs ? t('phraseText') : null}
+          label={t('words')}
+          description={t('wordsText')}
           autoComplete="off"
           value={memorable}
           onChange={(event) => setMemorable(event.currentTarget.value)}

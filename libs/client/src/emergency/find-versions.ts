@@ -1,12 +1,5 @@
 /** Finds the versions of a person's backups in a set of share files. */
-import {
-  claimedPath,
-  isProtocolError,
-  pathEntries,
-  verifyManifest,
-  ProtocolError,
-  type VerifiedManifest,
-} from '@wardkeep/protocol/internal';
+import { isProtocolError, verifyManifest, ProtocolError, type VerifiedManifest } from '@wardkeep/protocol/internal';
 import { type Candidate, isUnfinished } from './open-version.js';
 import { lackingIn, setsOf } from './read-pile.js';
 import { withFileName, type ReadShare } from './read-share.js';
@@ -33,12 +26,12 @@ export interface FoundVersions {
 }
 
 /** @param shares - the files of one federation, of any epochs */
-export function findVersions(shares: readonly ReadShare[], isOfHeirs: boolean): FoundVersions {
+export function findVersions(shares: readonly ReadShare[]): FoundVersions {
   const candidates: Candidate[] = [];
   const faults: Error[] = [];
   for (const id of new Set(shares.flatMap(({ versions }) => [...versions.keys()]))) {
     try {
-      const candidate = findVersion(shares, id, isOfHeirs);
+      const candidate = findVersion(shares, id);
       if (candidate !== null) candidates.push(candidate);
     } catch (error) {
       if (!isProtocolError(error)) throw error;
@@ -52,19 +45,13 @@ export function findVersions(shares: readonly ReadShare[], isOfHeirs: boolean): 
 }
 
 /** @returns null if the version was replaced or deleted and has no parts left */
-function findVersion(shares: readonly ReadShare[], id: string, isOfHeirs: boolean): Candidate | null {
+function findVersion(shares: readonly ReadShare[], id: string): Candidate | null {
   const held = shares.flatMap((share) => {
     const version = share.versions.get(id);
     return version === undefined || version.parts.size === 0 ? [] : [{ share, version }];
   });
   const [best] = setsOf(held.map(({ share }) => share));
-  if (best === undefined) return null;
-  const manifest = manifestOf(id, held);
-  const paths = pathEntries(manifest.body.header.paths);
-  const claimed = claimedPath(isOfHeirs ? 'inheritance' : 'recovery', manifest.body.header.paths);
-  // Falls back to any path: no guardian checks the identity of someone who holds the files.
-  const [path, header] = paths.find(([each]) => each === claimed) ?? paths[0] ?? [];
-  return path === undefined || header === undefined ? null : { shares, best, manifest, path, header, held };
+  return best === undefined ? null : { shares, best, manifest: manifestOf(id, held), held };
 }
 
 /** The first copy that verifies. */

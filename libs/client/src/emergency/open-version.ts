@@ -68,9 +68,13 @@ export interface Candidate {
   /** The files with its parts in the epoch that lacks the fewest. */
   readonly best: readonly ReadShare[];
   readonly manifest: VerifiedManifest;
+  readonly held: readonly { readonly share: ReadShare; readonly version: HeldVersion }[];
+}
+
+/** A version, and the path by which it is being opened. */
+interface Attempt extends Candidate {
   readonly path: Path;
   readonly header: PathHeader;
-  readonly held: readonly { readonly share: ReadShare; readonly version: HeldVersion }[];
 }
 
 export const isUnfinished = ({ held }: Candidate): boolean => held.every(({ version }) => version.status === 'staged');
@@ -79,12 +83,12 @@ export const isUnfinished = ({ held }: Candidate): boolean => held.every(({ vers
  * Verifies every part against the owner's signed commitments and decrypts the version.
  *
  * @param typed - the memorable information; null if none was given
- * @returns null if the memorable information is wrong for this version
+ * @returns null if the memorable information is wrong for this path
  * @throws InputError MEMORABLE_MISSING, SHARE_UNFIT, BACKUP_DAMAGED; ProtocolError as `normalizeMemorable` and
  *   `openBackup`
  */
 export async function openVersion(
-  candidate: Candidate,
+  candidate: Attempt,
   typed: string | null,
 ): Promise<Omit<EmergencySecrets, 'newer'> | null> {
   const { manifest, path, header } = candidate;
@@ -130,7 +134,7 @@ function memorableFor({ unlock }: PathHeader, typed: string | null): SecretBytes
 }
 
 /** Checks the guess against the claim key, then the manifest against its MAC. */
-function verifyGuess({ manifest, path, header }: Candidate, stretched: StretchedMemorable, rwd: Uint8Array): boolean {
+function verifyGuess({ manifest, path, header }: Attempt, stretched: StretchedMemorable, rwd: Uint8Array): boolean {
   const keys = derivePathKeys(stretched, rwd, decodeBase64url(header.salt), path);
   if (encodeBase64url(keys.claimKey.publicKey) !== header.claimKey) return false;
   requireManifestMac(manifest, path, keys);
@@ -162,7 +166,7 @@ function describeSources({ shares, manifest, held }: Candidate, epoch: number, v
 }
 
 /** Decrypts one guardian's parts and verifies them against the signed or certified epoch part. */
-function verifyParts({ manifest, path }: Candidate, share: ReadShare, version: HeldVersion): VerifiedParts {
+function verifyParts({ manifest, path }: Attempt, share: ReadShare, version: HeldVersion): VerifiedParts {
   const { name, place } = share;
   const { epoch, index } = place;
   try {

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { concatBytes, encryptAge, fromUtf8, type Chunks } from '@wardkeep/crypto/internal';
-import type { ShareFileHeader } from '@wardkeep/protocol/internal';
+import { normalizeMemorable, QUORUM_PHRASE, type ShareFileHeader } from '@wardkeep/protocol/internal';
 import { buildFederation, nextGeneration, reshare } from '@wardkeep/testing';
 import {
   IDENTITY,
@@ -19,7 +19,7 @@ const share = (file: Chunks, at: number, passphrase: string | null = null): Shar
   return { name: `${String(at + 1)}.wkshare`, file, passphrase };
 };
 const recover = (shares: readonly ShareToRead[], memorable: string | null = MEMORABLE) =>
-  recoverFromShares({ shares, identity: IDENTITY, memorable, isOfHeirs: false }, federation.now);
+  recoverFromShares({ shares, identity: IDENTITY, memorable }, federation.now);
 
 describe('share files that cannot be combined', () => {
   const recoverAt = (...places: readonly Partial<ShareFileHeader['place']>[]) =>
@@ -258,8 +258,37 @@ describe('when heirs type the secret phrase with its numbers', () => {
   ])('opens a will whose phrase was enrolled %s', async (_name, enrolled) => {
     const versions = [await heldBy(federation, await sealWill(federation, enrolled), 0)];
     const shares = [1, 2].map((index, at) => share(shareFileOf(federation, index, { versions }), at));
-    const input = { shares, identity: IDENTITY, memorable: NUMBERED, isOfHeirs: true };
+    const input = { shares, identity: IDENTITY, memorable: NUMBERED };
     const { backups } = await recoverFromShares(input, federation.now);
     expect(backups.map(({ secrets }) => fromUtf8(secrets[0]!.bytes.reveal()))).toEqual([SECRET]);
+  });
+});
+
+describe('when a backup is also left to heirs', () => {
+  const phrase = () => ({ unlock: 'phrase', memorable: normalizeMemorable(BARE) }) as const;
+  const noPhrase = () => ({ unlock: 'quorum', memorable: normalizeMemorable(QUORUM_PHRASE) }) as const;
+  const filesOf = async (...sealed: Awaited<ReturnType<typeof sealFor>>[]) => {
+    const versions = await Promise.all(sealed.map((each, day) => heldBy(federation, each, day)));
+    return () => [1, 2].map((index, at) => share(shareFileOf(federation, index, { versions }), at));
+  };
+  const opened = async (shares: readonly ShareToRead[], typed: string | null) =>
+    (await recover(shares, typed)).backups.map((each) => [each.backupVersion, each.isUnauthenticated === true]);
+
+  it('opens it once, with the memorable information or with the phrase, and with nothing else', async () => {
+    const files = await filesOf(await sealFor(federation, MEMORABLE, undefined, undefined, phrase()));
+    for (const typed of [MEMORABLE, BARE, NUMBERED]) expect(await opened(files(), typed)).toEqual([[1, false]]);
+    await expect(recover(files(), 'no words of theirs')).rejects.toMatchObject({ code: 'WRONG_MEMORABLE' });
+    await expect(recover(files(), null)).rejects.toMatchObject({ code: 'MEMORABLE_MISSING' });
+  });
+
+  it('prefers her words to a path without a phrase, which hides no older version that they open', async () => {
+    const first = await sealFor(federation, 'her first words', undefined, undefined, noPhrase());
+    const files = await filesOf(first, await sealFor(federation, MEMORABLE, undefined, first, noPhrase()));
+    expect(await opened(files(), MEMORABLE)).toEqual([[2, false]]);
+    for (const typed of [null, 'no words of theirs']) expect(await opened(files(), typed)).toEqual([[2, true]]);
+    expect((await recover(files(), 'her first words')).backups).toMatchObject([
+      { backupVersion: 2, isUnauthenticated: true, newer: null },
+      { backupVersion: 1, newer: { backupVersion: 2 } },
+    ]);
   });
 });

@@ -4,7 +4,11 @@ import {
   isProtocolError,
   normalizeIdentity,
   parseRescueSheet,
+  pathEntries,
+  wordsFirst,
   type IdentityInput,
+  type Path,
+  type PathHeader,
   type RescueSheet,
 } from '@wardkeep/protocol/internal';
 import {
@@ -37,10 +41,8 @@ export interface EmergencyInput {
   readonly sheets?: readonly string[];
   /** The owner's identity. */
   readonly identity: IdentityInput;
-  /** The memorable information or the phrase for heirs; null for a path that needs neither. */
+  /** The memorable information or the phrase for heirs: each backup is tried both ways. Null opens only those that need neither. */
   readonly memorable: string | null;
-  /** True to use the inheritance path. */
-  readonly isOfHeirs: boolean;
   /** Called with each file name before it is read, then with an empty string before each decryption attempt. */
   readonly onStep?: (step: string) => void;
   /** Called after each file is read, so that its report is known even if nothing opens. */
@@ -80,7 +82,7 @@ export class NothingOpenedError extends ClientError<'WRONG_MEMORABLE' | 'BACKUP_
  * @example
  * ```ts
  * const shares = paths.map((path) => ({ name: path, file: createReadStream(path), passphrase: null }));
- * const { backups } = await recoverFromShares({ shares, identity, memorable, isOfHeirs: false }, Date.now());
+ * const { backups } = await recoverFromShares({ shares, identity, memorable }, Date.now());
  * for (const { label, bytes } of backups.flatMap(({ secrets }) => secrets)) await save(label, bytes);
  * ```
  * @param now - milliseconds since 1970, for checking the date of birth
@@ -122,7 +124,7 @@ async function openFederations(shares: readonly AnyShare[], input: EmergencyInpu
   const found: EmergencyFindings[] = [];
   const current = shares.filter((share) => 'membership' in share);
   for (const own of groupBy(current, ({ place }) => place.federationId))
-    found.push(await openAll(findVersions(own, input.isOfHeirs), input));
+    found.push(await openAll(findVersions(own), input));
   for (const own of setsOf(shares.filter(isEarlyShare))) found.push(await openEarlyExports(own, input));
   return {
     backups: found.flatMap(({ backups }) => backups),
@@ -133,7 +135,7 @@ async function openFederations(shares: readonly AnyShare[], input: EmergencyInpu
 }
 
 interface TriedBackup {
-  /** The newest that opens, and older ones until one is undisputed. */
+  /** The newest that opens, and older ones until one is undisputed and, if words were given, opens with them. */
   readonly opened: readonly EmergencySecrets[];
   /** The first error that prevented trying a version. */
   readonly fault: Error | null;
@@ -153,33 +155,54 @@ async function openAll({ backups, faults }: FoundVersions, input: EmergencyInput
   return { ...found, incomplete };
 }
 
-/** Tries the versions of a backup, newest first. Neither a damaged version nor a thief's hides the older ones. */
+/**
+ * Tries the versions of a backup, newest first. Neither a damaged version nor a thief's hides the older ones. A thief can
+ * leave his to heirs without a phrase, so the words are still tried on the versions before one that opens without them.
+ */
 async function openNewest(versions: readonly Candidate[], input: EmergencyInput): Promise<TriedBackup> {
   let fault: Error | null = null;
   const opened: EmergencySecrets[] = [];
   let newer: EmergencySecrets['newer'] = null;
+  let needsWords = false;
   for (const version of versions) {
     input.onStep?.('');
-    try {
-      const found = await tryWords(version, input.memorable);
-      const { header, issuedAt } = version.manifest.body;
-      if (found === null) newer ??= { backupVersion: header.backupVersion, createdAt: issuedAt };
-      else opened.push({ ...found, newer });
-      if (found !== null && found.cautions?.some(({ reason }) => reason === 'disputed') !== true) break;
-    } catch (error) {
-      if (!isProtocolError(error) && !(error instanceof InputError)) throw error;
-      fault ??= error;
+    const { header, issuedAt } = version.manifest.body;
+    const paths = wordsFirst(pathEntries(header.paths)).filter(([, { unlock }]) => !needsWords || unlock !== 'quorum');
+    const name = { backupVersion: header.backupVersion, createdAt: issuedAt };
+    const { found, error } = await tryPaths(version, paths, input.memorable);
+    fault ??= error;
+    if (found === null) {
+      if (error === null) newer ??= name;
+      continue;
     }
+    opened.push({ ...found, newer });
+    if (found.cautions?.some(({ reason }) => reason === 'disputed') === true) continue;
+    if (found.isUnauthenticated !== true || input.memorable === null) break;
+    needsWords = true;
+    newer ??= name;
   }
   return { opened, fault };
 }
 
-async function tryWords(version: Candidate, typed: string | null): ReturnType<typeof openVersion> {
-  for (const text of typed === null ? [null] : textsToTry(version.header.unlock, typed)) {
-    const opened = await openVersion(version, text);
-    if (opened !== null) return opened;
+/** Opens a version by the first path that fits. If none does, `error` is the first reason why one could not be tried. */
+async function tryPaths(
+  version: Candidate,
+  paths: readonly (readonly [Path, PathHeader])[],
+  typed: string | null,
+): Promise<{ readonly found: Awaited<ReturnType<typeof openVersion>>; readonly error: Error | null }> {
+  let first: Error | null = null;
+  for (const [path, header] of paths) {
+    try {
+      for (const text of typed === null ? [null] : textsToTry(header.unlock, typed)) {
+        const found = await openVersion({ ...version, path, header }, text);
+        if (found !== null) return { found, error: null };
+      }
+    } catch (error) {
+      if (!isProtocolError(error) && !(error instanceof InputError)) throw error;
+      first ??= error;
+    }
   }
-  return null;
+  return { found: null, error: first };
 }
 
 function nothingOpened({ unopened, incomplete }: EmergencyFindings, shares: readonly AnyShare[]): Error {
@@ -213,10 +236,10 @@ function joinExports(own: readonly [EarlyShare, ...EarlyShare[]]): EarlyShare {
 
 async function openEarlyExports(
   exports: readonly EarlyShare[],
-  { memorable, isOfHeirs, onStep }: EmergencyInput,
+  { memorable, onStep }: EmergencyInput,
 ): Promise<EmergencyFindings> {
   const joined = groupBy(exports, ({ place }) => place.index).map(joinExports);
-  const found = await openEarlyBackups(joined, { memorable, isOfHeirs, onTry: () => onStep?.('') });
+  const found = await openEarlyBackups(joined, { memorable, onTry: () => onStep?.('') });
   const faults = found.faults.map((fault) =>
     fault instanceof EarlyBackupError ? new InputError(fault.code, fault.message, { cause: fault }) : fault,
   );

@@ -34,7 +34,6 @@ export interface EarlyFindings {
 interface EarlyOpenOptions {
   /** As typed; null if none was entered. */
   readonly memorable: string | null;
-  readonly isOfHeirs: boolean;
   /** Called before each version is tried. */
   readonly onTry?: () => void;
 }
@@ -92,7 +91,7 @@ const lackingOf = ({ holders, threshold }: EarlyVersion): number => threshold - 
 async function openBackup(
   versions: readonly EarlyVersion[],
   federation: string,
-  { memorable, isOfHeirs, onTry }: EarlyOpenOptions,
+  { memorable, onTry }: EarlyOpenOptions,
   findings: EarlyFindings,
 ): Promise<void> {
   const opened: EarlyFindings['backups'] = [];
@@ -101,7 +100,7 @@ async function openBackup(
   for (const version of versions.filter((each) => lackingOf(each) <= 0)) {
     onTry?.();
     try {
-      const bundle = await openEarlyVersion(version, isOfHeirs ? 'inheritance' : 'recovery', memorable);
+      const bundle = await openEarlyVersion(version, memorable);
       if (bundle === null) newer ??= nameOf(version);
       else if (opened.some((other) => hasSameSecrets(other, bundle)))
         for (const { bytes } of bundle.secrets) bytes.wipe();

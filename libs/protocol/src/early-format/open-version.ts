@@ -25,7 +25,7 @@ import { type HeldParts, wipeParts } from '../encryption/parcel.js';
 import { deriveKek, derivePathKeys } from '../encryption/path-keys.js';
 import { stretchMemorable, wipeStretched } from '../encryption/stretch.js';
 import { isProtocolError, ProtocolError } from '../errors.js';
-import { lineField, type Path } from '../statements/fields.js';
+import { lineField, type Path, pathEntries, wordsFirst } from '../statements/fields.js';
 import { EARLY_EPOCH } from './export-format.js';
 import { normalizeEarlyMemorable } from './normalize.js';
 import type { EarlyExport } from './read-export.js';
@@ -72,23 +72,30 @@ export function damagedIn(files: readonly EarlyExport[], cause?: unknown): Early
 }
 
 /**
- * Opens a version, skipping damaged shares if enough others are valid.
+ * Opens a version by the first path that fits, skipping damaged shares if enough others are valid.
  *
  * @param typed - memorable information or the heirs' phrase; null if none was given
  * @returns null if `typed` is wrong for this version
  * @throws EarlyBackupError; ProtocolError as `normalizeEarlyMemorable`
  */
-export async function openEarlyVersion(
-  version: EarlyVersion,
-  wanted: Path,
-  typed: string | null,
-): Promise<EarlyBundle | null> {
-  const { paths } = version.manifest.header;
-  // No guardian checks who holds the exports, so a backup with a single path is opened through that path.
-  const path = paths[wanted] === undefined ? (wanted === 'recovery' ? 'inheritance' : 'recovery') : wanted;
-  const words = paths[path]?.unlock === 'quorum' ? QUORUM_PHRASE : typed;
+export async function openEarlyVersion(version: EarlyVersion, typed: string | null): Promise<EarlyBundle | null> {
+  let fault: Error | null = null;
+  for (const [path, { unlock }] of wordsFirst(pathEntries(version.manifest.header.paths))) {
+    try {
+      const opened = await openPath(version, path, unlock === 'quorum' ? QUORUM_PHRASE : typed);
+      if (opened !== null) return opened;
+    } catch (error) {
+      if (!(error instanceof EarlyBackupError) && !isProtocolError(error)) throw error;
+      fault ??= error;
+    }
+  }
+  if (fault !== null) throw fault;
+  return null;
+}
+
+async function openPath(version: EarlyVersion, path: Path, words: string | null): Promise<EarlyBundle | null> {
   if (words === null)
-    throw new EarlyBackupError('MEMORABLE_MISSING', 'this backup needs the memorable information of its owner');
+    throw new EarlyBackupError('MEMORABLE_MISSING', 'this backup needs memorable information or the phrase for heirs');
   const memorable = normalizeEarlyMemorable(words);
   const parts: IndexedParts[] = [];
   try {

@@ -172,6 +172,10 @@ export function pathEntries<T>(paths: PerPath<T>): readonly (readonly [Path, T])
   });
 }
 
+/** The order in which emergency tools try paths. Words come first, because only they show who made a backup. */
+export const wordsFirst = <T extends { readonly unlock: string }>(paths: readonly (readonly [Path, T])[]) =>
+  paths.toSorted(([, a], [, b]) => Number(a.unlock === 'quorum') - Number(b.unlock === 'quorum'));
+
 /** The inverse of {@link pathEntries}. */
 export function perPathOf<T>(entries: Iterable<readonly [Path, T]>): { recovery?: T; inheritance?: T } {
   return Object.fromEntries(entries);

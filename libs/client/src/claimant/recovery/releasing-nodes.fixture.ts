@@ -19,6 +19,8 @@ import {
   normalizeMemorable,
   parseEnvelopeOf,
   sealBackup,
+  DEFAULT_INHERITANCE,
+  type BackupToSeal,
   sealedDigest,
   sealReleasedParts,
   signStatement,
@@ -82,6 +84,7 @@ export async function sealFor(
   memorable = MEMORABLE,
   ownerKey = generateSigningKeyPair(systemRng),
   replaced?: SealedBackup,
+  inheritance?: BackupToSeal['paths']['inheritance'],
 ): Promise<SealedBackup> {
   const { config, membership } = federation;
   const { canonical } = normalizeIdentity(IDENTITY, federation.now);
@@ -94,9 +97,15 @@ export async function sealFor(
       origin,
       backupVersion: backupVersion + 1,
       lookupId: await lookupId(canonical, decodeBase64url(config.federationId)),
-      paths: { recovery: { unlock: 'memorable', memorable: normalizeMemorable(memorable) } },
+      paths: {
+        recovery: { unlock: 'memorable', memorable: normalizeMemorable(memorable) },
+        ...(inheritance && { inheritance }),
+      },
       secrets: [{ label: 'wallet', kind: 'bip39', bytes: SecretBytes.from(utf8(SECRET)) }],
-      policy: { number: backupVersion + 1, paths: { recovery: {} } },
+      policy: {
+        number: backupVersion + 1,
+        paths: { recovery: {}, ...(inheritance && { inheritance: DEFAULT_INHERITANCE }) },
+      },
       issuedAt: federation.now,
     },
     systemRng,
