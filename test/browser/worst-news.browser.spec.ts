@@ -1,7 +1,7 @@
 // @tier full
 /** On a small phone, the gravest notice is on the first screen, of the start page and of "My backups". */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { type ClientContext, recover } from '@wardkeep/client/internal';
+import { type ClientContext, deleteBackup, recover } from '@wardkeep/client/internal';
 import type { IdentityInput } from '@wardkeep/protocol/internal';
 import type { Browser, Locator, Page } from 'playwright-core';
 import * as claims from '../e2e/support/claims/index.js';
@@ -116,6 +116,49 @@ describe('with a death notice, a claim and five backups', () => {
         if (language === 'en') await reviewer.look(page, `worst-several-${path === '/' ? 'start' : 'backups'}`);
       },
     );
+  });
+});
+
+describe('after she has recovered, deleted a backup and recovered again, and someone else claims', () => {
+  const identity = claims.newIdentity();
+
+  async function recoverOnNewPhone(...backupIds: string[]): Promise<ClientContext> {
+    const claim = await claims.claimAs(federation, identity, { approvedBy: [1, 2] });
+    await claims.untilReleasable(claim);
+    for (const backup of backupIds) await recover(claim.device, { memorable: MEMORABLE, backup });
+    await claims.untilReplicated(federation);
+    return claim.device;
+  }
+
+  beforeAll(async () => {
+    const first = await claims.joinedDevice(federation);
+    const [kept, deleted] = [await enrol(first, identity), await enrol(first, identity)];
+    await deleteBackup(await recoverOnNewPhone(kept.backupId, deleted.backupId), deleted.backupId);
+    const third = await recoverOnNewPhone(kept.backupId);
+    await claims.claimAs(federation, identity, { approvedBy: [1] });
+    await openPhone(third);
+  });
+
+  it.each(LANGUAGES.flatMap((language) => ['/', '/backups'].map((path) => [path, language] as const)))(
+    'begins the claim on the first screen of %s, in %s',
+    async (path, language) => {
+      await visit(path, language);
+      await expect(page.getByText(TEXTS[language].move)).toBeVisible();
+      await expectOnFirstScreen(page.getByText(TEXTS[language].claim));
+      if (path === '/') return;
+      expect(await page.getByRole('button', { name: TEXTS[language].veto }).count()).toBe(1);
+      await reviewer.look(page, `worst-own-recovery-${language}`);
+    },
+  );
+
+  it('ends the warning for good once she says that it was she', async () => {
+    const { move, veto } = TEXTS.en;
+    await visit('/backups', 'en');
+    await page.getByRole('button', { name: 'That was me' }).click();
+    await expect(page.getByText(move)).toBeHidden();
+    await page.reload();
+    await expectOnFirstScreen(page.getByRole('button', { name: veto }));
+    expect(await page.getByText(move).count()).toBe(0);
   });
 });
 

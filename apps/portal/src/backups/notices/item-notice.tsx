@@ -14,7 +14,9 @@ const EXPOSED: ReadonlySet<Finding['kind']> = new Set(['opened', 'takenOver', 'h
  * Says what is wrong with some items, in the start page's words. Their rows have the details. It is short, so that the
  * next notice is on the first screen too.
  */
-export function ItemNotice(props: ComponentProps<typeof StopOpened>): React.JSX.Element {
+export function ItemNotice(
+  props: ComponentProps<typeof StopOpened> & { readonly isAboveClaim: boolean },
+): React.JSX.Element {
   const { kind, items } = props.finding;
   const { federation } = props.checked;
   const { t } = useTranslation('later');
@@ -23,17 +25,25 @@ export function ItemNotice(props: ComponentProps<typeof StopOpened>): React.JSX.
   const labels = format.list(items.map(({ backup: { label } }) => t('list.label', { label })));
   const lacked = kind === 'opened' ? openedIn(federation, props.overview).filter((each) => each.kind === null) : [];
   const exposed = kind === 'opened' || kind === 'handed' ? [...items.map(({ backup }) => backup), ...lacked] : [];
+  const details = (
+    <>
+      {lacked.length > 0 ? <Text size="sm">{t('takenOver.otherItem')}</Text> : null}
+      {kind === 'opened' ? <StopOpened {...props} /> : null}
+    </>
+  );
+  // Its own veto would push the open claim off the screen, and she would take it for that claim's.
+  const isFolded = kind === 'opened' && props.isAboveClaim;
   return (
     <Alert color="red" variant="light" icon={<Icon name="warning" />} title={t(`start.alerts.${wording}.title`)}>
       <Stack gap="xs" style={{ overflowWrap: 'anywhere' }}>
         <Text fw={EXPOSED.has(kind) ? 600 : 400}>{t(`start.alerts.${wording}.text`, { name: federation.name })}</Text>
         {items.length === 0 ? null : <Text size="sm">{t('list.affected', { labels })}</Text>}
-        {lacked.length > 0 ? <Text size="sm">{t('takenOver.otherItem')}</Text> : null}
-        {kind === 'opened' ? <StopOpened {...props} /> : null}
+        {isFolded ? null : details}
         <AnswerRelease backupIds={exposed.map(({ backupId }) => backupId)} />
       </Stack>
       {EXPOSED.has(kind) ? (
-        <Folded title={t('list.contacts')}>
+        <Folded title={t(isFolded ? 'list.moreToDo' : 'list.contacts')}>
+          {isFolded ? details : null}
           <GuardianContacts federation={federation} />
         </Folded>
       ) : null}

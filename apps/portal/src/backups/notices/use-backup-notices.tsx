@@ -32,6 +32,9 @@ export function useBackupNotices(federations: readonly FederationView[], overvie
     linked === null
       ? results.some(({ found }) => haveOtherKeys(found?.outcomes ?? []))
       : isSettled && !isListed && !isReplaced;
+  const hasClaim = results.some((each) =>
+    findingsOf(each, overview).some(({ kind }) => kind === 'recovery' || kind === 'inheritance'),
+  );
   const notices = results.flatMap((checked): Notice[] => {
     const { federation, found, error } = checked;
     const id = federation.federationId;
@@ -55,7 +58,7 @@ export function useBackupNotices(federations: readonly FederationView[], overvie
       .map((finding): Notice => ({
         kind: finding.kind,
         id,
-        content: <ItemNotice {...{ finding, checked, overview }} />,
+        content: <ItemNotice {...{ finding, checked, overview }} isAboveClaim={hasClaim} />,
       }));
     const unchecked = (
       <>
