@@ -72,7 +72,7 @@ export function restoreLines({
   const backupLine = (item: RestoreItem): string => {
     const note = item.isOfOtherKey ? ' (from another device)' : '';
     const deleted = deletionNote(item.deletedAt, item.isDeletionVoid === true);
-    return `Backup of ${formatTime(item.committedAt)}${note}: ${deleted}${backupStep(item, isDateUnknown)}`;
+    return `Backup ${item.backupId} of ${formatTime(item.committedAt)}${note}: ${deleted}${backupStep(item, isDateUnknown)}`;
   };
   const wanted = items.filter((item) => item.status === 'ready' && item.deletedAt === undefined);
   const deadline = earliest(...wanted.map(({ expiresAt }) => expiresAt));

@@ -19,19 +19,21 @@ import {
 import { GuessRefused } from './guess-refused.js';
 import { KeptConditions } from './kept-conditions.js';
 import { hasRenewed, isShownBeforehand, type Opened, openWithText, restoredAmong } from './open-backups.js';
+import { type SavedAt, savedAtIn } from './saved-at.js';
 import { useTries } from './use-tries.js';
 
 interface BackupChoiceProps {
   readonly backups: readonly ClaimedBackupStatus[];
   readonly owned: DeviceOverview['backups'];
   readonly items: NonNullable<ClaimStatusReport['items']>;
+  readonly savedAt: SavedAt;
   /** Null if the user has to choose. */
   readonly chosen: string | null;
   readonly onChoose: (manifestId: string) => void;
 }
 
 /** Asks which backup to open, by date. Restored older versions also show the device that made them. */
-function BackupChoice({ backups, owned, items, chosen, onChoose }: BackupChoiceProps): React.JSX.Element {
+function BackupChoice({ backups, owned, items, savedAt, chosen, onChoose }: BackupChoiceProps): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
   const isOfVersions = backups.some((backup) => hasVersions(backup, backups));
@@ -53,8 +55,8 @@ function BackupChoice({ backups, owned, items, chosen, onChoose }: BackupChoiceP
     >
       <Stack gap="md" mt="sm">
         {backups.map((backup) => {
-          const { manifestId, committedAt, device } = backup;
-          const when = format.time(committedAt);
+          const { manifestId, device } = backup;
+          const when = savedAt(backup);
           return (
             <Radio
               key={manifestId}
@@ -91,6 +93,7 @@ interface GuessFormProps {
 export function GuessForm(props: GuessFormProps): React.JSX.Element {
   const { t } = useTranslation();
   const task = useTask();
+  const savedAt = savedAtIn(props.report, useFormat().time);
   const { claim, federation, report, except = [], onOpened, onCounted } = props;
   const owned = restoredAmong(props.owned, report);
   const backups = backupsToOpen(report, except);
@@ -143,6 +146,7 @@ export function GuessForm(props: GuessFormProps): React.JSX.Element {
             backups={backups}
             owned={owned}
             items={items}
+            savedAt={savedAt}
             chosen={backup?.manifestId ?? null}
             onChoose={choose}
           />
@@ -196,7 +200,7 @@ export function GuessForm(props: GuessFormProps): React.JSX.Element {
                 />
               </details>
             )}
-            {renews ? <KeptConditions items={atStake} /> : null}
+            {renews ? <KeptConditions items={atStake} savedAt={savedAt} /> : null}
             <BackAndNext
               next={t('guess.go')}
               disabled={backup === undefined || memorable.trim() === '' || tries.isWrong(backup.manifestId, memorable)}

@@ -4,6 +4,7 @@ import { readableIdentity, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { dayOf, startOf } from '../inheritance/plan/days.js';
 import { Facts } from '../shell/facts.js';
+import type { SavedAt } from './saved-at.js';
 
 /** Every condition that the owner has set, and what her plan tells guardians. A comparison also needs defaults and others' addresses. */
 export function Conditions({
@@ -50,15 +51,20 @@ export function Conditions({
 }
 
 /** The conditions of backups without beneficiaries, which are renewed as soon as they open. */
-export function KeptConditions({ items }: { readonly items: readonly RestoreItem[] }): React.JSX.Element {
+export function KeptConditions({
+  items,
+  savedAt,
+}: {
+  readonly items: readonly RestoreItem[];
+  readonly savedAt: SavedAt;
+}): React.JSX.Element {
   const { t } = useTranslation();
-  const format = useFormat();
   return (
     <>
       {items.map(({ backupId, committedAt, conditions }) =>
         conditions === null || Object.keys(conditions.recovery ?? {}).length === 0 ? null : (
           <Stack key={backupId} gap="xs">
-            <Text fw={600}>{t('restoring.kept', { when: format.time(committedAt) })}</Text>
+            <Text fw={600}>{t('restoring.kept', { when: savedAt({ backupId, committedAt }) })}</Text>
             <Conditions paths={conditions} plan={null} />
           </Stack>
         ),

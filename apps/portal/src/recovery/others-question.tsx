@@ -3,6 +3,7 @@ import { useQueryClient } from '@tanstack/react-query';
 import { SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { type Answer, type AnsweredReport, groupOthers } from './other-items.js';
+import { savedAtIn } from './saved-at.js';
 import { storeAnswer } from './stored-answers.js';
 import { unrestoredQuery } from './unrestored-query.js';
 
@@ -18,10 +19,9 @@ export function OthersQuestion({ report }: { readonly report: AnsweredReport }):
     void queries.resetQueries({ queryKey: unrestoredQuery.queryKey });
   };
   const names = new Map<string, string>();
-  for (const { backupId, committedAt } of items)
-    names.set(backupId, t('guess.backupOf', { when: format.time(committedAt) }));
-  for (const { backupId, committedAt } of wills)
-    names.set(backupId, t('restoring.willOf', { when: format.time(committedAt) }));
+  const savedAt = savedAtIn(report, format.time);
+  for (const item of items) names.set(item.backupId, t('guess.backupOf', { when: savedAt(item) }));
+  for (const will of wills) names.set(will.backupId, t('restoring.willOf', { when: savedAt(will) }));
   const deadlines = items.flatMap(({ backupId, expiresAt }) =>
     groups.flat().includes(backupId) ? (expiresAt ?? []) : [],
   );

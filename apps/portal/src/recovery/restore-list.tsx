@@ -3,6 +3,7 @@ import { SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import type { AnsweredReport } from './other-items.js';
 import { OthersQuestion } from './others-question.js';
+import { savedAtIn } from './saved-at.js';
 import { useDisputeStep } from './use-dispute-step.js';
 import { WillRow } from './will-row.js';
 
@@ -23,6 +24,7 @@ function Progress({ report }: { readonly report: AnsweredReport }): React.JSX.El
   const isDateUnknown = report.awaitedGuardians !== undefined;
   const isListed = ({ backupId }: { readonly backupId: string }): boolean =>
     ![...others, ...notMine].includes(backupId);
+  const savedAt = savedAtIn(report, format.time);
   const left = items.filter(isListed).filter(({ status }) => status !== 'restored');
   return (
     <SectionCard
@@ -30,7 +32,7 @@ function Progress({ report }: { readonly report: AnsweredReport }): React.JSX.El
     >
       {left.map(({ backupId, committedAt, status, releasableAt, expiresAt, isOfOtherKey, deletedAt, ...item }) => (
         <Text key={backupId} size="sm">
-          <strong>{t('guess.backupOf', { when: format.time(committedAt) })}: </strong>
+          <strong>{t('guess.backupOf', { when: savedAt({ backupId, committedAt }) })}: </strong>
           {isOfOtherKey ? `${t('restoring.otherKey')} ` : null}
           {deletedAt === undefined
             ? null
@@ -47,7 +49,13 @@ function Progress({ report }: { readonly report: AnsweredReport }): React.JSX.El
         </Text>
       ))}
       {wills.filter(isListed).map((will) => (
-        <WillRow key={will.backupId} claimId={report.claimId} will={will} isDateUnknown={isDateUnknown} />
+        <WillRow
+          key={will.backupId}
+          claimId={report.claimId}
+          will={will}
+          savedAt={savedAt(will)}
+          isDateUnknown={isDateUnknown}
+        />
       ))}
       {oldDevice}
     </SectionCard>

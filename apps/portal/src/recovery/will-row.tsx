@@ -11,6 +11,7 @@ import { useDisputeStep } from './use-dispute-step.js';
 export function WillRow(props: {
   readonly claimId: string;
   readonly will: ClaimedWill;
+  readonly savedAt: string;
   readonly isDateUnknown: boolean;
 }): React.JSX.Element {
   const { t } = useTranslation();
@@ -21,7 +22,7 @@ export function WillRow(props: {
   // The page of the opened secrets keeps its report.
   const [restored, setRestored] = useState<ClaimedWill>();
   const will = restored ?? props.will;
-  const { backupId, committedAt, status, readyAt, approvalsNeeded, voidDeletedAt, dispute } = will;
+  const { backupId, status, readyAt, approvalsNeeded, voidDeletedAt, dispute } = will;
   const restore = (): void => {
     void task.run(async (client, options) => {
       const wills = await client.restoreDeletedWill({ claimId: props.claimId, backupId }, options);
@@ -39,7 +40,7 @@ export function WillRow(props: {
   return (
     <Stack gap="xs" align="flex-start">
       <Text size="sm">
-        <strong>{t('restoring.willOf', { when: format.time(committedAt) })}: </strong>
+        <strong>{t('restoring.willOf', { when: props.savedAt })}: </strong>
         {voidDeletedAt === undefined || status === 'taken-over'
           ? null
           : `${t('restoring.willDeleted', { when: format.time(voidDeletedAt) })} `}
