@@ -293,7 +293,10 @@ describe('when a beneficiary has a letter for a seed and a will', () => {
     const will = { device, dead, executors: [HEIR], phrase, together: 1, waitingSeconds: DAY_SECONDS };
     const items = [
       await leaveWill(federation, { ...will, secrets: { 'Wallet seed': seed, 'Wallet app': 'Sparrow' } }),
-      await leaveWill(federation, { ...will, secrets: { 'My will': 'The house goes to Bruno.' } }),
+      await leaveWill(federation, {
+        ...will,
+        secrets: { 'My will': `The house goes to Bruno.${'\n'.repeat(40)}Otto` },
+      }),
     ];
     const letter = await scanLetter(device);
     const time = new BrowserTime(federation);
@@ -361,6 +364,12 @@ describe('when a beneficiary has a letter for a seed and a will', () => {
       await page.getByRole('region', { name, exact: true }).getByRole('button', { name: 'Show' }).click();
     await expectText('sausage');
     await expectText('The house goes to Bruno.');
+    expect(
+      await page
+        .locator('pre')
+        .last()
+        .evaluate((will) => will.scrollHeight - will.clientHeight),
+    ).toBe(0);
     await read('left');
 
     const { screens, fields, words } = await journey.end(page);

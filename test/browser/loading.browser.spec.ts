@@ -19,7 +19,6 @@ import {
   Person,
   signIn,
   SIZES,
-  typeMemorable,
   typeNote,
 } from './harness/index.js';
 import { copyWithOldWorker, removeNewerApis } from './harness/old-browsers.js';
@@ -194,13 +193,14 @@ describe('when a file fails to load and the signal returns', () => {
     const page = await person.open(`${portal}/#/protect`);
     await enterInvite(page, invite, { ...IDENTITY, givenNames: 'Inés' });
     await page.getByLabel('Wallet seed', { exact: true }).fill('ábaco '.repeat(12));
-    await page.getByRole('button', { name: 'Continue anyway' }).click();
-    await typeMemorable(page, MEMORABLE);
-    await page.getByRole('button', { name: 'Protect it now' }).click();
-    await expect(page.getByText('Your seed could not be checked')).toBeVisible();
+    const [next, missing] = [page.getByRole('button', { name: 'Continue', exact: true }), page.getByText('loaded yet')];
+    await expect(missing).toBeVisible();
+    await next.click();
+    await expect(missing).toBeVisible();
+    expect(await page.getByText(/Continue anyway|any seed word list|One last step/).count()).toBe(0);
     await person.context.unrouteAll();
-    await page.getByRole('button', { name: 'Protect it now' }).click();
-    await expect(page.getByText('This secret is broken')).toBeVisible();
+    await expect(page.getByText('can’t restore a wallet as it is typed')).toBeVisible();
+    await expect(missing).toBeHidden();
   });
 
   it('the admin app shows the page that was waiting', async () => {

@@ -59,6 +59,8 @@ export interface BackupOverview extends Readonly<Pick<StoredBackup, 'identity' |
   readonly label: string;
   /** The labels of its secrets. Missing if this device has not seen them. */
   readonly holds?: readonly string[];
+  /** The kind of its first secret. Missing if this device has not seen it. */
+  readonly secretKind?: string;
   /** Its post-quantum protection, and whether a renewal would add it. */
   readonly postQuantum?: PostQuantumProtection;
   readonly committedAt: number;
@@ -241,6 +243,7 @@ function backupOverview(
     identity: backup.identity,
     newIdentity: backup.newIdentity,
     ...(backup.contents?.secrets && { holds: backup.contents.secrets.map((secret) => secret.label) }),
+    ...(backup.contents?.secrets?.[0] && { secretKind: backup.contents.secrets[0].kind }),
     ...(membership && { postQuantum: postQuantumProtectionOf(header, suiteOf(membership.current)) }),
     committedAt,
     holders,

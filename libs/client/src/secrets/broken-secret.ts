@@ -14,7 +14,8 @@ export type Breakage = Extract<SecretWarning, 'wrong-word' | 'wrong-character' |
 
 /** The kinds that may hold any text. */
 export const FREE_KINDS: readonly string[] = ['note', 'message', 'bip39-passphrase', WALLET_APP_KIND];
-const SEED_KINDS: readonly string[] = ['seed', FEDIMINT_WALLET_KIND, ...FORMATS];
+/** The kinds that hold a seed or key. */
+export const SEED_KINDS: readonly string[] = ['seed', FEDIMINT_WALLET_KIND, ...FORMATS];
 /** A seed or share of a common length that lacks a word. No scheme that we know has these lengths. */
 const ONE_WORD_SHORT: readonly number[] = [11, 19, 23, 32];
 /** Cardano writes extended keys in bech32. Those of Bitcoin never have a 1 in this place. */

@@ -18,6 +18,7 @@ import { EnrolmentError } from '../overridden-notice.js';
 import { type DraftSecret, sizeOf, wipeSecret } from './draft.js';
 import { ownerNameOf, withOwnerName } from './enrolled-identity.js';
 import { ExposedNotice } from './exposed-notice.js';
+import { formKindOf } from './form-kind.js';
 import { IdentityForm } from './identity-form.js';
 import { LastStep } from './last-step.js';
 import { MessageField } from './message-field.js';
@@ -208,7 +209,7 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
             place={{ federationId, backupId }}
             initial={secret}
             label={props.isWill === true ? t('plan.will') : replaces?.label}
-            {...(props.isWill === true ? { kind: 'file' as const } : {})}
+            kind={formKindOf(replaces ?? { isWill: props.isWill === true })}
             {...(isOneScreen ? { next: t('plan.saveWill') } : {})}
             onBack={back}
             onDone={keep}

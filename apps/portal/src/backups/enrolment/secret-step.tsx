@@ -8,21 +8,19 @@ import { hasHiddenSpace } from '../../recovery/secret-display.js';
 import { BackAndNext } from '../../shell/back-and-next.js';
 import type { DraftSecret } from './draft.js';
 import { fileFault, FileField } from './file-field.js';
+import { FORM_KINDS, type FormKind } from './form-kind.js';
 import { SeedNotice, ValidNotice } from './seed-notice.js';
 import { FileWarnings, SecretWarnings } from './secret-warnings.js';
-import { useTextCheck } from './use-text-check.js';
+import { hasValidWords, useTextCheck } from './use-text-check.js';
 import { type SecretPlace, type ShareChoice, VaultShareNotice } from './vault-share.js';
-
-const KINDS = ['bip39', 'file', 'note'] as const;
-type Kind = (typeof KINDS)[number];
 
 interface SecretStepProps {
   /** Maximum size in bytes. */
   readonly limit: number;
   readonly place: SecretPlace;
   readonly initial: DraftSecret | null;
-  /** The kind that is selected at first. Defaults to a seed. */
-  readonly kind?: Kind | undefined;
+  /** The kind that is selected at first. */
+  readonly kind: FormKind;
   /** The label of the submit button. */
   readonly next?: string | undefined;
   /** The name that is filled in at first. */
@@ -52,7 +50,7 @@ export function SecretStep(props: SecretStepProps): React.JSX.Element {
   const { limit, place, initial, children, next, onBack, onDone } = props;
   const { t } = useTranslation(['app', 'later']);
   const format = useFormat();
-  const [kind, setKind] = useState<Kind>(initial?.kind === 'seed' ? 'bip39' : (initial?.kind ?? props.kind ?? 'bip39'));
+  const [kind, setKind] = useState<FormKind>(initial?.kind === 'seed' ? 'bip39' : (initial?.kind ?? props.kind));
   const [text, setText] = useState(() => textOf(initial));
   const [passphrase, setPassphrase] = useState(() => decode(initial?.passphrase?.bytes));
   const [walletApp, setWalletApp] = useState(() => decode(initial?.walletApp?.bytes));
@@ -75,14 +73,18 @@ export function SecretStep(props: SecretStepProps): React.JSX.Element {
     isFingerprint,
     isDoubtful,
     isBroken,
+    lacksLists,
     isLoading,
-  } = useTextCheck(kind === 'file' ? '' : text, isSeed ? 'seed' : 'note');
-  const hasValidWords = ['valid', 'ambiguous', 'recognised'].includes(check.status);
+  } = useTextCheck(kind === 'file' ? '' : text, isSeed ? 'seed' : 'note', wasSent);
+  const isValid = hasValidWords(check);
   const isUnanswered = check.status === 'ambiguous' && walletApp.trim() === '';
   const isFileFit = file !== null && fileFault(file, limit) === null;
   // A renewal may repeat what the backup already holds, which only the client can tell.
   const isNew = place.backupId === undefined;
   const isRefused = isNew && isBroken;
+  const isUnchecked = isNew && lacksLists !== null;
+  const isJudged = lacksLists !== 'loading' && lacksLists !== 'failed';
+  const mayContinueAnyway = isDoubtful && !isBroken && !isUnchecked;
   const findFault = (): string | null => {
     if (kind === 'file' && file === null) return t('secret.missing.file');
     if (kind === 'file' && isFileRefused) return t('secret.missing.otherFile');
@@ -90,6 +92,7 @@ export function SecretStep(props: SecretStepProps): React.JSX.Element {
     if (text.trim() === '') return t(isSeed ? 'secret.missing.phrase' : 'secret.missing.note');
     if (isFingerprint) return t('seed.fingerprint');
     if (isRefused) return t('seed.broken');
+    if (isUnchecked) return t('seed.noList');
     if (new Blob(isSeed ? [text, passphrase, walletApp] : [text]).size > limit) {
       return t('secret.faults.long', { limit: format.mostBytes(limit) });
     }
@@ -110,12 +113,10 @@ export function SecretStep(props: SecretStepProps): React.JSX.Element {
     return {
       kind: isStandard ? 'bip39' : 'seed',
       label: named || t(check.status === 'electrum' ? 'secret.names.electrum' : 'secret.names.bip39'),
-      bytes: encode(hasValidWords ? check.words.join(' ') : text),
+      bytes: encode(isValid ? check.words.join(' ') : text),
       // Text that is saved as typed still holds its invites.
       invites:
-        hasValidWords && invites.length > 0
-          ? { label: t('secret.invites'), bytes: encode(invites.join('\n')) }
-          : undefined,
+        isValid && invites.length > 0 ? { label: t('secret.invites'), bytes: encode(invites.join('\n')) } : undefined,
       walletApp:
         walletApp.trim() === '' ? undefined : { label: t('secret.walletApp'), bytes: encode(walletApp.trim()) },
       passphrase: passphrase === '' ? undefined : { label: t('secret.passphrase'), bytes: encode(passphrase) },
@@ -150,7 +151,7 @@ export function SecretStep(props: SecretStepProps): React.JSX.Element {
           }}
         >
           <Group gap="lg" mt="xs">
-            {KINDS.map((each) => (
+            {FORM_KINDS.map((each) => (
               <Radio key={each} size="md" value={each} label={t(`secret.kinds.${each}`)} />
             ))}
           </Group>
@@ -163,7 +164,6 @@ export function SecretStep(props: SecretStepProps): React.JSX.Element {
             description={t(`secret.textHints.${kind}`)}
             autosize
             minRows={3}
-            maxRows={12}
             {...AS_TYPED}
             autoComplete="off"
             value={text}
@@ -174,10 +174,15 @@ export function SecretStep(props: SecretStepProps): React.JSX.Element {
           <VaultShareNotice key={choices} file={file} place={place} onChange={setShare} />
         ) : null}
         {kind === 'file' && isFileFit ? <FileWarnings key={`check-${String(choices)}`} file={file} /> : null}
-        <SecretWarnings warnings={warnings} />
+        {isJudged ? <SecretWarnings warnings={warnings} /> : null}
         <ValidNotice isKey={isValidKey} seeds={validSeeds} />
         {isFingerprint ? <ErrorText>{fault}</ErrorText> : null}
-        {isSeed ? (
+        {lacksLists === 'failed' && !(wasSent && isUnchecked) ? (
+          <Text role="status" fw={600}>
+            {t('seed.noList')}
+          </Text>
+        ) : null}
+        {isSeed && isJudged ? (
           <SeedNotice
             check={check}
             isAsTyped={text.trim() === check.words.join(' ')}
@@ -231,11 +236,11 @@ export function SecretStep(props: SecretStepProps): React.JSX.Element {
           </Stack>
         </details>
         {children}
-        {isDoubtful && !isBroken ? <Text fw={600}>{t('seed.asTyped')}</Text> : null}
+        {mayContinueAnyway ? <Text fw={600}>{t('seed.asTyped')}</Text> : null}
         {wasSent && fault !== null && !isFingerprint ? <ErrorText>{fault}</ErrorText> : null}
         <BackAndNext
           onBack={onBack}
-          next={next ?? ((isDoubtful && !isBroken) || isUnanswered ? t('seed.anyway') : undefined)}
+          next={next ?? (mayContinueAnyway || isUnanswered ? t('seed.anyway') : undefined)}
           loading={isLoading}
           disabled={kind === 'file' && isFileFit && share === null}
         />

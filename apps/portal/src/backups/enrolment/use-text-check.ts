@@ -45,6 +45,8 @@ interface TypedTextCheck {
   readonly isDoubtful: boolean;
   /** Whether the seed field holds something that provably restores none. */
   readonly isBroken: boolean;
+  /** Set if the library would refuse the seed until its word lists arrive. They are `unasked` while a word is half typed. */
+  readonly lacksLists: 'unasked' | 'loading' | 'failed' | null;
   /** Whether a seed's verdict still waits for word lists, or for the device's federations. */
   readonly isLoading: boolean;
 }
@@ -53,7 +55,7 @@ function checkTyped(
   text: string,
   kind: 'seed' | 'note',
   lists: readonly WordList[] | undefined,
-): Omit<TypedTextCheck, 'isFingerprint' | 'isBroken' | 'isLoading'> {
+): Omit<TypedTextCheck, 'isFingerprint' | 'isBroken' | 'lacksLists' | 'isLoading'> {
   const { keys, warnings, validSeeds } = checkText(text, kind, lists);
   const isMistake = warnings.some((warning) => MISTAKES.includes(warning));
   const isSeveral = keys !== 'none' || (validSeeds > 1 && !isMistake);
@@ -74,9 +76,30 @@ function checkTyped(
   return { ...NO_SEED, seed, invites, warnings: advice, isDoubtful: text.trim() !== '' && !isSeed(seed) };
 }
 
-/** Checks a seed or a note while it is typed. */
-export function useTextCheck(text: string, kind: 'seed' | 'note'): TypedTextCheck {
-  const enabled = kind === 'seed' ? mayBeForeign(splitInvites(text).rest) : needsWordLists(text);
+/** A word that is too short to look up, at the end of the text. */
+const HALF_TYPED = /(?<![a-z])[a-z]{1,3}$/i;
+
+/** Whether the English list alone neither proves a seed valid nor broken, so that `findBreakage` asks for the others. */
+function isUndecided(text: string): boolean {
+  if (!needsWordLists(text) || hasFedimintWalletTitle(new TextEncoder().encode(text))) return false;
+  if (hasValidWords(checkTyped(text, 'seed', undefined).seed)) return false;
+  return mayBeForeign(splitInvites(text).rest) || findBrokenText(text, 'seed') === null;
+}
+
+/** Whether only the words are saved, and not the text as it was typed. */
+export const hasValidWords = ({ status }: SeedPhraseCheck): boolean =>
+  ['valid', 'ambiguous', 'recognised'].includes(status);
+
+/**
+ * Checks a seed or a note while it is typed.
+ *
+ * @param isFinished - until then a half-typed word fetches no lists, or every English seed would
+ */
+export function useTextCheck(text: string, kind: 'seed' | 'note', isFinished: boolean): TypedTextCheck {
+  const needsLists = useMemo(() => kind === 'seed' && isUndecided(text), [text, kind]);
+  const isSettled = isFinished || needsWordLists(text.replace(HALF_TYPED, ''));
+  const enabled =
+    kind === 'seed' ? mayBeForeign(splitInvites(text).rest) || (needsLists && isSettled) : needsWordLists(text);
   const { data: lists, isLoading } = useOptionalChunk('word-lists', loadWordLists, enabled);
   const { data: overview, isPending } = useOverview();
   const check = useMemo(() => {
@@ -87,5 +110,7 @@ export function useTextCheck(text: string, kind: 'seed' | 'note'): TypedTextChec
       isBroken: kind === 'seed' && (lists !== undefined || !enabled) && findBrokenText(text, kind, lists) !== null,
     };
   }, [text, kind, lists, enabled, overview]);
-  return { ...check, isLoading: (isLoading && check.isDoubtful) || (isPending && kind === 'seed') };
+  const waiting = isLoading ? 'loading' : 'failed';
+  const lacksLists = needsLists && lists === undefined ? (enabled ? waiting : 'unasked') : null;
+  return { ...check, lacksLists, isLoading: (isLoading && check.isDoubtful) || (isPending && kind === 'seed') };
 }
