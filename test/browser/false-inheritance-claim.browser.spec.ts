@@ -65,8 +65,14 @@ describe('when heirs claim the inheritance of a living owner', () => {
     const identity = newIdentity();
     await newOwner(identity);
     await claimOf(identity);
+    const alarm = page.getByRole('link', { name: /^Someone is claiming your inheritance/ });
     await page.goto(federation.at(1).url);
-    await page.getByRole('link', { name: /^Someone is claiming your inheritance/ }).click();
+    await expect(alarm).toBeVisible();
+    await goToPath(page, '/inheritance');
+    await expect(page.getByRole('heading', { name: 'Inheritance plan' })).toBeVisible();
+    await expect(alarm).toBeVisible();
+    await look('plan-during-claim');
+    await alarm.click();
     await expect(page.getByRole('alert', { name: 'Someone has reported your death' })).toBeVisible();
     await look('alarm-of-heirs');
     await federation.at(2).post('/admin/v1/death-notices', { identity });

@@ -92,7 +92,12 @@ beforeAll(async () => {
   ]);
   const device = await joinedDevice(federation);
   const papers = ['appointment' as const, 'court-order' as const, 'other' as const];
-  seed = await leaveItem(device, { owner: OWNER, label: 'Savings', people: [LARS] });
+  seed = await leaveItem(device, {
+    owner: OWNER,
+    label: 'Savings',
+    people: [LARS],
+    conditions: { notBefore: Date.now() + 400 * 86_400_000 },
+  });
   await leaveItem(device, {
     owner: OWNER,
     label: 'Boathouse',

@@ -61,6 +61,7 @@ export * from './decision/claimed-versions.js';
 export * from './decision/conditions/applicable-policies.js';
 export * from './decision/conditions/carried-policy.js';
 export * from './decision/conditions/heirs-terms.js';
+export * from './decision/conditions/pending-for-heirs.js';
 export * from './decision/conditions/policy-in-force.js';
 export * from './decision/derive-claim.js';
 export * from './decision/erasure.js';

@@ -4,6 +4,7 @@ import {
   changePolicyChecked,
   chooseConditions,
   fetchConditions,
+  fetchPolicy,
   claimOverview,
   claimStatus,
   listNameChanges,
@@ -104,6 +105,9 @@ it('recovers a half-renamed owner with one claim per name, and lets the new phon
   });
   await changePolicyChecked(device, { ...change, consent });
   expect((await readPolicy(device, backupId)).plan?.executors).toMatchObject([{ identity: PEOPLE.eva }]);
+  const { pending, plan, issuedAt } = await fetchPolicy(device, backupId);
+  expect(pending?.heirs).toMatchObject([{ digest: plan!.executors[0]!.digest }]);
+  expect(Math.round((pending!.heirs[0]!.from - issuedAt) / 86_400_000)).toBe(30);
 });
 
 it('reports an item that a recovery has yet to restore, and adds it to the change of name when it arrives', async () => {

@@ -1,6 +1,6 @@
 /** Fetches the newest policy of a backup from the guardians. */
 import { cryptoReady } from '@wardkeep/crypto/internal';
-import type { BackupId, FederationId } from '@wardkeep/protocol/internal';
+import type { BackupId, FederationId, PendingForHeirs } from '@wardkeep/protocol/internal';
 import type { ClientContext } from '../core/index.js';
 import { withNewest, fetchBackupReport } from './enrolment/latest-version.js';
 import { policyNumberOf } from './enrolment/staged-policies.js';
@@ -17,6 +17,8 @@ export interface FetchedPolicy extends OwnPolicy {
   readonly hasConditionsToChoose?: true;
   /** The earlier policy that t guardians apply, if a restore has made them forget this one. */
   readonly applied?: OwnPolicy;
+  /** Set while a new heir or a looser condition for heirs is not in force. It counts for claims opened from its date. */
+  readonly pending?: PendingForHeirs;
 }
 
 /**
@@ -40,7 +42,7 @@ export async function fetchPolicy(
   const {
     latest,
     standing: { status },
-  } = await fetchBackupReport(context, federation, owner, stored);
+  } = await fetchBackupReport(context, federation, owner, stored, { withPending: true });
   const newest = withNewest(stored, latest);
   const isGone = status === 'deleted' || status === 'taken-over';
   const committed = latest?.committed ?? null;
@@ -49,6 +51,7 @@ export async function fetchPolicy(
     ...(await openPolicy(newest, owner)),
     ...(isForgotten && { applied: await openPolicy({ ...newest, policy: committed.policy }, owner) }),
     manifest: newest.manifest,
+    ...(latest?.pending && { pending: latest.pending }),
     ...(isGone && { gone: status }),
     ...(latest !== null && latest.choice !== null && !isGone && { hasConditionsToChoose: true }),
   };

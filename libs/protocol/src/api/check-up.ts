@@ -1,6 +1,7 @@
 /** The request and response of an owner's check-up. */
 import * as z from 'zod';
-import { base64urlOf, envelopeTextField, statementIdField, timestampField } from '../statements/fields.js';
+import { MAX_EXECUTORS } from '../statements/backups.js';
+import { base64urlOf, digestField, envelopeTextField, statementIdField, timestampField } from '../statements/fields.js';
 import { policiesRequest, recoveredItem } from './recovered-items.js';
 
 /**
@@ -24,6 +25,8 @@ export const checkUpBody = z.object({
   /** Backups that an earlier response omitted, for `takeOvers`. */
   missing: z.array(base64urlOf(16)).max(MAX_MISSING_BACKUPS).optional(),
   policiesOf: policiesRequest.optional(),
+  /** Asks for `pendingForHeirs` of this backup. */
+  pendingOf: base64urlOf(16).optional(),
   /** Asks for `names`. */
   withNames: z.literal(true).optional(),
 });
@@ -121,6 +124,15 @@ export const checkUpResponse = z.object({
       }),
     )
     .max(MAX_KEY_NAMES)
+    .optional(),
+  /** Changes for heirs that apply only to claims opened from a later time. Present if the request asked, and heirs have a path. */
+  pendingForHeirs: z
+    .object({
+      /** The named heirs who do not count yet. */
+      heirs: z.array(z.object({ digest: digestField, from: timestampField })).max(MAX_EXECUTORS),
+      /** The end of any other condition that was loosened; null if there is none. */
+      looserFrom: timestampField.nullable(),
+    })
     .optional(),
   recovered: z.array(recoveredItem).max(64).optional(),
   /** Policies that `statements` omits because they do not stand. The next policy needs a higher number. */

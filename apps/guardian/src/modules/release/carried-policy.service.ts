@@ -1,5 +1,13 @@
 import { Injectable } from '@nestjs/common';
-import { findCarriedPolicy, type StandingPolicy, type Path } from '@wardkeep/protocol/internal';
+import {
+  findCarriedPolicy,
+  type Membership,
+  pendingForHeirs,
+  type PendingForHeirs,
+  type StandingPolicy,
+  type Path,
+} from '@wardkeep/protocol/internal';
+import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';
 import { OwnerClaimsRegistry } from '../backups/enrolment/owner-claims.registry.js';
 import type { BackupRow } from '../backups/storage/backup-rows.js';
@@ -13,6 +21,7 @@ export class CarriedPolicyService {
   constructor(
     owners: OwnerClaimsRegistry,
     private readonly db: Database,
+    private readonly clock: Clock,
     private readonly records: OwnerRecordService,
     private readonly statements: StatementRepository,
   ) {
@@ -28,6 +37,14 @@ export class CarriedPolicyService {
     const id = findCarriedPolicy(standing, Object.fromEntries(paths))?.id ?? row.policy_id;
     const [other] = id === row.policy_id ? [] : await this.statements.list(this.db, { id: [id] });
     return other?.text ?? row.policy;
+  }
+
+  async findPending(row: BackupRow, membership: Membership): Promise<PendingForHeirs | undefined> {
+    const path = isRowIntact(row) ? findHeader(row)?.paths.inheritance : undefined;
+    if (path === undefined) return undefined;
+    const { versions } = await this.records.getItem(this.db, row, 'inheritance');
+    const version = versions.find(({ manifestId }) => manifestId === row.manifest_id);
+    return version && pendingForHeirs(version.policies, { membership, unlock: path.unlock }, this.clock.now());
   }
 
   async findPolicies(rows: readonly BackupRow[]): Promise<ReadonlyMap<string, string>> {

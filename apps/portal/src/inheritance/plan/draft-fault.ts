@@ -11,13 +11,15 @@ import type { FamilyDraft, ReachDraft } from './family-draft.js';
 export const isMailFit = ({ mail }: Pick<ReachDraft, 'mail'>): boolean =>
   mail.trim() === '' || isMailAddress(mail.trim());
 
-/** Why a draft cannot be signed: a duplicate, too few guardians left to vote, or incomplete input. */
-type DraftFault = 'twice' | 'guardians' | 'mail' | 'unnamed';
+/** Why a draft cannot be signed: a duplicate, too few guardians left to vote or heirs to claim together, or incomplete input. */
+type DraftFault = 'twice' | 'guardians' | 'together' | 'mail' | 'unnamed';
 
 interface Bounds {
   readonly federation: Parameters<typeof fitToGuardians>[2];
   /** The standing conditions of the items that the draft changes. */
   readonly signed: readonly InheritancePolicy[];
+  /** Number of heirs who stay named, although this device cannot read them. */
+  readonly unreadableCount?: number;
   /** Milliseconds since 1970. */
   readonly now: number;
 }
@@ -34,12 +36,14 @@ function leavesEnough(voters: readonly number[], { federation, signed }: Bounds)
 }
 
 export function faultOf(draft: FamilyDraft, bounds: Bounds): DraftFault | null {
-  const { now } = bounds;
+  const { now, unreadableCount = 0 } = bounds;
   const { executors, informed, owner } = draft;
   const voters = executors.flatMap(({ guardianIndex }) => guardianIndex ?? []);
   const people = executors.map(({ identity }) => normalizeIdentity(identity, now).canonical);
   if (hasTwins(voters) || hasTwins(people)) return 'twice';
   if (!leavesEnough(voters, bounds)) return 'guardians';
+  const named = executors.length + unreadableCount;
+  if (named > 0 && named < draft.together) return 'together';
   if (informed.some(({ name }) => name.trim() === '')) return 'unnamed';
   return [...executors, ...informed, owner].every(isMailFit) ? null : 'mail';
 }

@@ -63,6 +63,9 @@ describe('when a plan cannot be signed yet', () => {
 
   it('names the fault in the draft', () => {
     expect(faultOf(draft, bounds)).toBeNull();
+    expect(faultOf({ ...draft, together: 2 }, bounds)).toBe('together');
+    expect(faultOf({ ...draft, together: 2 }, { ...bounds, unreadableCount: 1 })).toBeNull();
+    expect(faultOf({ ...draft, together: 2, executors: [] }, bounds)).toBeNull();
     expect(faultOf(draft, { ...bounds, signed: [{ ...DEFAULT_INHERITANCE, approvals: 3 }] })).toBe('guardians');
     const forMoreGuardians = {
       ...DEFAULT_INHERITANCE,

@@ -102,7 +102,7 @@ function asked(draft: FamilyDraft, executors: InheritancePolicy['executors'], sa
     ...(draft.waitingSeconds === null ? {} : { waitingSeconds: draft.waitingSeconds }),
     executors: all,
     ...(isEmptied && { namesNobody: true }),
-    together: draft.together,
+    together: all.length === 0 ? 1 : draft.together,
     standIn: draft.standIn,
     papers: [...draft.papers],
     notBefore: isSameDay ? notBefore : draft.notBefore === '' ? null : startOf(draft.notBefore),

@@ -148,6 +148,7 @@ export function FamilyPlan({ plans, plan, shown, isPeopleOnly, isOneItem }: Fami
   const fault = faultOf(draft, {
     federation,
     signed: chosen.flatMap((item) => item.policy.paths.inheritance ?? []),
+    unreadableCount,
     now,
   });
   const isTimed = isPeopleOnly

@@ -99,6 +99,11 @@ describe('when an owner chooses who inherits', () => {
     expect(togetherOf(heirsOf(people(2, BEN, EVA), known)!)).toBe(2);
   });
 
+  it('remembers that demand while one of the two is being replaced', () => {
+    expect(people(2, EVA)).toMatchObject({ together: 2 });
+    expect(togetherOf(heirsOf(people(2, EVA), { plans, backupId: undefined, now: NOW })!)).toBe(1);
+  });
+
   it('keeps the digest and conditions of the first beneficiary when a renewal adds another', async () => {
     expect(await enrolled(people(1, BEN, TOM), 'seed')).toMatchObject({
       waitingSeconds: 99,

@@ -35,10 +35,10 @@ export const distinctPeople = (people: readonly ExecutorDraft[], now: number): r
   ...new Map(people.map((each) => [personKey(each.identity, now), each])).values(),
 ];
 
-/** @param together - how many must claim together; lowered to the number of people */
+/** @param together - how many must claim together. It outlasts a shorter list, so that replacing a person keeps it */
 export function choiceOf(listed: readonly ExecutorDraft[], together: number, now: number): HeirsChoice {
   const people = distinctPeople(listed, now);
-  return people.length === 0 ? { to: 'nobody' } : { to: 'people', people, together: Math.min(together, people.length) };
+  return people.length === 0 ? { to: 'nobody' } : { to: 'people', people, together };
 }
 
 export interface Heirs {
@@ -74,7 +74,8 @@ export function heirsOf(choice: HeirsChoice, { plans, backupId, owner = {}, now 
     return plan === null ? null : { plan, people: [], previous, isOfOtherOwner: !mayBelongTo(plan, owner, now) };
   }
   if (choice.to !== 'people') return { plan: null, people: [], previous };
-  const { people, together } = choice;
+  const { people } = choice;
+  const together = Math.min(choice.together, people.length);
   const keyOf = (some: readonly ExecutorDraft[]): string =>
     JSON.stringify(some.map(({ identity }) => personKey(identity, now)).sort());
   const matchingPlans = plans.filter(

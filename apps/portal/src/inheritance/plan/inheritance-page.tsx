@@ -5,15 +5,19 @@ import { useTranslation } from 'react-i18next';
 import { Link, Navigate, useLocation } from 'react-router';
 import { presentNameOf } from '../../backups/enrolment/same-owner.js';
 import { NameChanges } from '../../backups/name-changes.js';
+import { type Finding, findingsOf, wordingOf } from '../../backups/notices/findings.js';
+import { Ranked } from '../../backups/notices/ranked.js';
 import { UnrestoredNotice } from '../../backups/unrestored-notice.js';
-import { useHealths } from '../../backups/use-check-up.js';
+import { useChecked } from '../../backups/use-check-up.js';
 import { useOverview } from '../../device/use-overview.js';
 import { StorageWarning } from '../../shell/storage-warning.js';
 import { WindingDownNotice } from '../../shell/winding-down-notice.js';
+import { AlertLink } from '../../start/alert-link.js';
 import { draftOf } from './family-draft.js';
 import { OwnPlans, type Plans } from './own-plans.js';
 import { namesNobody } from './family-draft.js';
-import { canGrow, idOf, type InheritancePlan, mayBelongTo, waitingSecondsOf } from './plans.js';
+import { canGrow, idOf, type InheritancePlan, mayBelongTo } from './plans.js';
+import { PendingChanges, useConditionsText } from './plan-conditions.js';
 import { changesOf } from './save-plan.js';
 import { usePlanName } from './use-plan-name.js';
 import { fullName } from '../../shell/full-name.js';
@@ -28,9 +32,12 @@ interface Arrival {
   readonly others?: readonly string[];
 }
 
+/** This page lists the items with these findings in cards of their own. */
+const WITH_CARD: readonly Finding['kind'][] = ['takenOver', 'deletedElsewhere'];
+
 function PlanCard({ plan, plans }: Pick<Plans, 'plans'> & { readonly plan: InheritancePlan }): React.JSX.Element {
   const { t } = useTranslation(['app', 'later']);
-  const format = useFormat();
+  const conditionsOf = useConditionsText(plan);
   const now = useNow(60_000);
   const name = usePlanName()(plan);
   const { federation, unlock, items } = plan;
@@ -40,14 +47,16 @@ function PlanCard({ plan, plans }: Pick<Plans, 'plans'> & { readonly plan: Inher
   const isShared = plans.some((other) => items.some(({ backup }) => !mayBelongTo(other, backup, now)));
   const saved = draftOf(policy);
   const isUniform = changesOf(items, { draft: saved, saved, now }).length === 0;
-  const seconds = waitingSecondsOf(policy, federation, unlock);
-  const waiting = seconds === 0 ? t('plan.noWaiting') : t('plan.waiting', { span: format.duration(seconds * 1000) });
   return (
-    <SectionCard title={name} text={`${t(`plan.opens.${unlock}`)} ${isUniform ? waiting : t('plan.mixed')}`}>
+    <SectionCard
+      title={name}
+      text={`${t(`plan.opens.${unlock}`)} ${isUniform ? conditionsOf(items[0]) : t('plan.mixed')}`}
+    >
       {isShared && owner !== null ? <Text size="sm">{t('plan.owner', { name: fullName(owner) })}</Text> : null}
       <WindingDownNotice federation={federation} />
+      <PendingChanges plan={plan} />
       <ul className="portal-rows">
-        {items.map(({ backup }) => (
+        {items.map(({ backup, ...item }) => (
           <li key={backup.backupId}>
             <Text component="span" fw={600}>
               {backup.label}
@@ -57,6 +66,11 @@ function PlanCard({ plan, plans }: Pick<Plans, 'plans'> & { readonly plan: Inher
                 {t(backup.heirsSince === null ? 'plan.onlyAfterDeath' : 'plan.released')}
               </Text>
             ) : null}
+            {isUniform ? null : (
+              <Text size="sm" w="100%">
+                {conditionsOf({ backup, ...item })}
+              </Text>
+            )}
           </li>
         ))}
       </ul>
@@ -136,7 +150,17 @@ function Inheritance({ overview, plans }: Plans): React.JSX.Element {
   const inUse = overview.federations.filter(({ federationId }) =>
     overview.backups.some((each) => each.federationId === federationId),
   );
-  const healths = useHealths(inUse, { asks: true });
+  const checked = useChecked(inUse, { asks: true });
+  const healths = checked.flatMap(({ found }) => found?.backups ?? []);
+  const alerts = checked.flatMap((each) =>
+    findingsOf(each, current ?? overview)
+      .filter(({ kind }) => !WITH_CARD.includes(kind))
+      .map((finding) => ({
+        kind: finding.kind,
+        id: each.federation.federationId,
+        content: <AlertLink kind={wordingOf(finding)} federation={each.federation} />,
+      })),
+  );
   const healthOf = (backup: BackupOverview) => healths.find((each) => each.backupId === backup.backupId);
   const kept = overview.backups.filter(({ endsAt }) => endsAt === null);
   const takenOver = overview.backups.filter((backup) => healthOf(backup)?.takenOver);
@@ -147,6 +171,7 @@ function Inheritance({ overview, plans }: Plans): React.JSX.Element {
   if (kept.length === 0) return <Navigate replace to="/inheritance/new" />;
   return (
     <Page title={t('plan.title')} {...(kept.length === outside.length ? { text: t('plan.empty') } : {})}>
+      <Ranked notices={alerts} />
       {added === undefined ? null : (
         <>
           <Alert color="ward" role="status" icon={<Icon name="check" />}>

@@ -6,7 +6,8 @@ import { codeOnPaper, kitContent } from '../../kit/kit-content.js';
 import { PaperGuardians, PaperSheet } from '../../kit/paper-sheet.js';
 import { startOf } from './days.js';
 import { draftOf } from './family-draft.js';
-import { type Letter, letterFacts } from './letters.js';
+import { countsFrom, type Letter, letterFacts, stricterUntil } from './letters.js';
+import { usePendingLines } from './plan-conditions.js';
 import type { InheritancePlan, PlanItem } from './plans.js';
 import { fullName } from '../../shell/full-name.js';
 
@@ -16,8 +17,21 @@ export function LetterSheet({ letter }: { readonly letter: Letter }): React.JSX.
   const format = useFormat();
   const { federation, beneficiary, owner, items } = letter;
   const kit = kitContent(federation);
-  const { bring, waitingSeconds, together, needsPhrase } = letterFacts(items, federation);
-  const isAlike = items.every((item) => letterFacts([item], federation).together === together);
+  const [now] = useState(Date.now);
+  const { bring, waitingSeconds, together, notBefore, needsPhrase } = letterFacts(items, federation, now);
+  const each = items.map((item) => letterFacts([item], federation, now));
+  const isAlike = each.every((facts) => facts.together === together);
+  const isSameDay = each.every((facts) => facts.notBefore === notBefore);
+  const newFrom = beneficiary === null ? null : countsFrom(items, beneficiary, now);
+  const isNewToAll = beneficiary !== null && items.every((item) => countsFrom([item], beneficiary, now) !== null);
+  const until = stricterUntil(items);
+  const dates = [
+    newFrom === null ? [] : t(isNewToAll ? 'letter.newHeir' : 'letter.newHeirForSome', { when: format.time(newFrom) }),
+    until === null ? [] : t('letter.stricter', { when: format.time(until) }),
+    notBefore === ''
+      ? []
+      : t(isSameDay ? 'letter.notBefore' : 'letter.notBeforeForSome', { when: format.date(startOf(notBefore)) }),
+  ].flat();
   const names = owner === null ? {} : { owner, beneficiary: beneficiary ?? undefined };
   const documents = format.list(bring.map((paper) => t(`letter.bring.${paper}`)));
   const warning = needsPhrase ? 'phrase' : 'seed';
@@ -31,7 +45,9 @@ export function LetterSheet({ letter }: { readonly letter: Letter }): React.JSX.
       intro={
         <>
           <h3>{beneficiary === null ? t('letter.toAnybody') : t('letter.to', { name: fullName(beneficiary) })}</h3>
-          <p>{t('letter.intro')}</p>
+          <p>
+            {t('letter.intro')} {dates.length === 0 ? null : <strong>{dates.join(' ')}</strong>}
+          </p>
         </>
       }
       steps={[
@@ -49,7 +65,8 @@ function ItemRules({ item, plan }: { readonly item: PlanItem; readonly plan: Inh
   const { t } = useTranslation('later');
   const format = useFormat();
   const { informed, silenceSeconds, notBefore } = draftOf(item.policy);
-  const { bring, waitingSeconds, together, needsPhrase } = letterFacts([item], plan.federation);
+  const [now] = useState(Date.now);
+  const { bring, waitingSeconds, together, needsPhrase } = letterFacts([item], plan.federation, now);
   const none = t('summary.none');
   const rules = {
     opens: t(needsPhrase ? 'summary.byPhrase' : 'summary.byGuardians'),
@@ -80,6 +97,7 @@ export function SummarySheet({ plan }: { readonly plan: InheritancePlan }): Reac
   const { t } = useTranslation('later');
   const format = useFormat();
   const [printedAt] = useState(Date.now);
+  const pending = usePendingLines(plan);
   const names = plan.people.map(({ identity }) => fullName(identity));
   return (
     <article className="portal-sheet portal-paper">
@@ -88,6 +106,7 @@ export function SummarySheet({ plan }: { readonly plan: InheritancePlan }): Reac
         <span>Wardkeep · {format.date(printedAt - (plan.federation.clockCorrectedMs ?? 0))}</span>
       </header>
       <p>{names.length === 0 ? t('letter.toAnybody') : t('letter.to', { name: format.list(names) })}</p>
+      {pending.length === 0 ? null : <p>{pending.join(' ')}</p>}
       {plan.items.map((item) => (
         <ItemRules key={item.backup.backupId} item={item} plan={plan} />
       ))}

@@ -58,7 +58,7 @@ function Letters(props: {
   const count = letters.length;
   const only = letters.find(({ key }) => key === chosen);
   const unnamed = letters.flatMap(({ owner, items }) => (owner === null ? items : []));
-  const needsPhrase = letters.some(({ items, federation }) => letterFacts(items, federation).needsPhrase);
+  const needsPhrase = letters.some(({ items, federation }) => letterFacts(items, federation, now).needsPhrase);
   const isNew = arrival.enrolled === true;
   const missed = isNew && !keepsConditions ? findMissedChange(plans.find(isWanted)?.items ?? [], backupId, now) : null;
   if (missed !== null) return <MissedConditions {...{ missed, arrival }} onKeep={() => setKeepsConditions(true)} />;

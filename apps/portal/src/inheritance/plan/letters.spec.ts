@@ -1,7 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
 import type { FederationView } from '@wardkeep/client/browser';
 import { DEFAULT_INHERITANCE, type IdentityInput, type InheritancePolicy, LIMITS } from '@wardkeep/protocol/internal';
-import { letterFacts, lettersOf } from './letters.js';
+import { startOf } from './days.js';
+import { countsFrom, letterFacts, lettersOf, stricterUntil } from './letters.js';
+import { BEN, EVA, itemOf } from './plans.fixture.js';
 import type { InheritancePlan, PlanItem } from './plans.js';
 
 const NOW = Date.UTC(2026, 0);
@@ -56,12 +58,32 @@ describe('when a letter covers items with different rules', () => {
       item('seed', 'phrase', { papers: ['appointment'], waitingSeconds: 45 * DAY }),
       item('will', 'quorum', { papers: ['appointment', 'court-order'], together: 2, waitingSeconds: 90 * DAY }),
     ];
-    expect(letterFacts(items, federationOf('valley'))).toEqual({
+    expect(letterFacts(items, federationOf('valley'), NOW)).toEqual({
       bring: ['death', 'identity', 'appointment', 'court-order'],
       waitingSeconds: 45 * DAY,
       together: 2,
+      notBefore: '',
       needsPhrase: true,
     });
+  });
+
+  it('gives the latest earliest date, unless it has passed', () => {
+    const dayOf = (...days: string[]) =>
+      letterFacts(
+        [item('seed'), ...days.map((day) => item(day, 'phrase', { notBefore: startOf(day) }))],
+        federationOf('valley'),
+        NOW,
+      ).notBefore;
+    expect([dayOf('2030-05-01', '2028-01-01'), dayOf('2025-05-01')]).toEqual(['2030-05-01', '']);
+  });
+
+  it('gives a new heir the date from which he counts for all, although each item has its own digest for him', () => {
+    const items = [7, 9].map((from) => {
+      const { backup, policy } = itemOf(String(from), [BEN, EVA]);
+      return { backup, policy: { ...policy, pending: { heirs: [{ digest: `${from} Eva`, from }], looserFrom: from } } };
+    });
+    expect([countsFrom(items, EVA, NOW), countsFrom(items, BEN, NOW), stricterUntil(items)]).toEqual([9, null, 9]);
+    expect(stricterUntil([item('seed')])).toBeNull();
   });
 
   it.each([
@@ -69,6 +91,9 @@ describe('when a letter covers items with different rules', () => {
     [true, 0],
   ])('states the wait that guardians enforce if trial is %s', (trial, waitingSeconds) => {
     const items = [item('will', 'quorum', { waitingSeconds: 0 })];
-    expect(letterFacts(items, federationOf('valley', trial))).toMatchObject({ waitingSeconds, needsPhrase: false });
+    expect(letterFacts(items, federationOf('valley', trial), NOW)).toMatchObject({
+      waitingSeconds,
+      needsPhrase: false,
+    });
   });
 });

@@ -19,7 +19,7 @@ interface PeopleCardProps extends PartProps {
   readonly onPerson: (place: number) => void;
 }
 
-/** Asks how many of `count` people must claim together, if there are several. */
+/** Asks how many of `count` people must claim together, if there are several or she has asked for more. */
 export function TogetherSelect(props: {
   readonly count: number;
   readonly value: number;
@@ -27,14 +27,15 @@ export function TogetherSelect(props: {
 }): React.JSX.Element | null {
   const { count, value, onChange } = props;
   const { t } = useTranslation('later');
-  if (count < 2) return null;
+  const most = Math.max(count, value);
+  if (count === 0 || most < 2) return null;
   return (
     <NativeSelect
       size="md"
       label={t('family.people.together')}
       description={t('family.people.togetherText')}
       value={String(value)}
-      data={Array.from({ length: count }, (_, at) => String(at + 1))}
+      data={Array.from({ length: most }, (_, at) => String(at + 1))}
       onChange={(event) => onChange(Number(event.currentTarget.value))}
     />
   );
@@ -46,10 +47,7 @@ export function PeopleCard(props: PeopleCardProps): React.JSX.Element {
   const { draft, onChange, unreadableCount, admitsAnyone, onPerson } = props;
   const { executors, together, standIn } = draft;
   const count = executors.length + unreadableCount;
-  const remove = (place: number): void => {
-    const left = executors.filter((_, at) => at !== place);
-    onChange({ ...draft, executors: left, together: Math.max(1, Math.min(together, left.length + unreadableCount)) });
-  };
+  const remove = (place: number): void => onChange({ ...draft, executors: executors.filter((_, at) => at !== place) });
   return (
     <SectionCard
       title={t('family.people.title')}

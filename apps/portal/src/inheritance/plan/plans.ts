@@ -1,12 +1,12 @@
 /** Derives inheritance plans from the policies of the owner's backups (docs/adr/claims.md). */
-import { mayHaveSameOwner, type OwnPolicy } from '@wardkeep/client/internal';
+import { type FetchedPolicy, mayHaveSameOwner, type OwnPolicy } from '@wardkeep/client/internal';
 import type { BackupOverview, FederationView } from '@wardkeep/client/browser';
 import { LIMITS, normalizeIdentity, type IdentityInput } from '@wardkeep/protocol/internal';
 import { draftOf, type ExecutorDraft, unreadableExecutors } from './family-draft.js';
 
 export interface PlanItem {
   readonly backup: BackupOverview;
-  readonly policy: OwnPolicy;
+  readonly policy: OwnPolicy & Pick<FetchedPolicy, 'pending'>;
 }
 
 /** One owner's backups that go to the same people through the same guardians, and so share a secret phrase. */

@@ -43,8 +43,10 @@ export function changesOf(
     const ifEdited = <Field extends keyof FamilyDraft>(field: Field): FamilyDraft[Field] =>
       JSON.stringify(draft[field]) === JSON.stringify(saved[field]) ? own[field] : draft[field];
     const most = Math.max(1, executors.length + unreadableExecutors(item.policy).length);
+    // An item that would have too few heirs gets the number on the form, and she is asked before that is signed.
+    const together = ifEdited('together') > most ? draft.together : ifEdited('together');
     const wanted = isPeopleOnly
-      ? { ...own, executors, together: Math.min(ifEdited('together'), most), standIn: ifEdited('standIn') }
+      ? { ...own, executors, together, standIn: ifEdited('standIn') }
       : { ...draft, executors, owner: ifEdited('owner') };
     return contentOf(wanted, now) === contentOf(own, now) ? [] : [{ item, draft: wanted }];
   });

@@ -60,6 +60,8 @@ export function WhoGetsThis(props: WhoGetsThisProps): React.JSX.Element {
   const together = heirs === null ? 1 : togetherOf(heirs);
   // Keeps an unticked person on the list.
   const [typed, setTyped] = useState(people);
+  // Keeps “together” while nobody is ticked.
+  const [lastWanted, setLastWanted] = useState(1);
   const [form, setForm] = useState<{ readonly person?: ExecutorDraft } | null>(
     props.startsWithForm === true ? {} : null,
   );
@@ -69,7 +71,11 @@ export function WhoGetsThis(props: WhoGetsThisProps): React.JSX.Element {
     some.some((each) => keyOf(each) === keyOf(person));
   const without = (some: readonly ExecutorDraft[], person?: ExecutorDraft): readonly ExecutorDraft[] =>
     some.filter((each) => person === undefined || keyOf(each) !== keyOf(person));
-  const choose = (next: readonly ExecutorDraft[]): void => onChange(choiceOf(next, together, now));
+  const wanted = people.length === 0 ? lastWanted : Math.max(together, choice.to === 'people' ? choice.together : 1);
+  const choose = (next: readonly ExecutorDraft[]): void => {
+    setLastWanted(wanted);
+    onChange(choiceOf(next, wanted, now));
+  };
   const namesOf = (some: readonly ExecutorDraft[]): string =>
     format.list(some.map(({ identity }) => fullName(identity)));
   if (form !== null) {

@@ -8,6 +8,7 @@ import {
   type BackupOrigin,
   type Body,
   type CheckUpResponse,
+  type PendingForHeirs,
 } from '@wardkeep/protocol/internal';
 import { acrossEpochs } from '../../core/across-epochs.js';
 import {
@@ -20,6 +21,7 @@ import {
   type StoredBackup,
 } from '../../core/index.js';
 import { openChoiceOf, type OpenChoice } from '../health/open-choice.js';
+import { agreedPending } from '../health/pending-for-heirs.js';
 import { requestHealthOf } from '../health/request.js';
 import { standingOf, type Standing, type StandingReport } from '../health/standing.js';
 import type { DeviceOwnerKey } from '../owner-key.js';
@@ -43,10 +45,15 @@ interface LatestVersion {
   /** Every guardian's newest committed version, unverified. */
   readonly reported: readonly CommittedVersion[];
   readonly choice: OpenChoice;
+  /** Null unless it was asked for, and a change for heirs is not in force yet. */
+  readonly pending: PendingForHeirs | null;
 }
 
 interface VersionReport
-  extends Omit<LatestVersion, 'numbers' | 'reported' | 'choice'>, VersionNumbers, Pick<CheckUpResponse, 'recovered'> {
+  extends
+    Omit<LatestVersion, 'numbers' | 'reported' | 'choice' | 'pending'>,
+    VersionNumbers,
+    Pick<CheckUpResponse, 'recovered' | 'pendingForHeirs'> {
   readonly origin: BackupOrigin;
 }
 
@@ -71,11 +78,12 @@ export async function fetchBackupReport(
   federation: JoinedFederation,
   owner: DeviceOwnerKey,
   own: Pick<StoredBackup, 'backupId' | 'backupVersion'>,
+  { withPending = false } = {},
 ): Promise<{ latest: LatestVersion | null; standing: Standing; outcomes: readonly Outcome<unknown>[] }> {
   const asked = await acrossEpochs(
     context,
     federation,
-    (current) => askAll(context, current, owner, own.backupId),
+    (current) => askAll(context, current, owner, own.backupId, withPending),
     ({ outcomes }) => hasEpochMismatch(outcomes),
   );
   return {
@@ -105,6 +113,10 @@ function latestIn({ ok, size }: Awaited<ReturnType<typeof askAll>>, backupId: Ba
     committedPolicyNumber: highest('committedPolicyNumber'),
     committed: agreedOn((value) => JSON.stringify(value.committed))?.committed ?? null,
     reported: reports.flatMap(({ value }) => value.committed ?? []),
+    pending: agreedPending(
+      reports.map(({ value }) => value.pendingForHeirs),
+      size,
+    ),
     choice: openChoiceOf(
       backupId,
       reports.map(({ value }) => value),
@@ -135,7 +147,13 @@ export function withNewest(stored: StoredBackup, found: LatestVersion | null): S
   };
 }
 
-async function askAll(context: ClientContext, federation: JoinedFederation, owner: DeviceOwnerKey, backupId: BackupId) {
+async function askAll(
+  context: ClientContext,
+  federation: JoinedFederation,
+  owner: DeviceOwnerKey,
+  backupId: BackupId,
+  withPending: boolean,
+) {
   const { config, guardians, federationId } = federation;
   const fresh = new Map<number, StandingReport>();
   const collected = await collect<VersionReport | null>(
@@ -149,6 +167,7 @@ async function askAll(context: ClientContext, federation: JoinedFederation, owne
         owner,
         guardian,
         options,
+        withPending ? { pendingOf: backupId } : {},
       );
       if (!isFresh) return null;
       fresh.set(guardian.index, { health: body, response });
@@ -180,6 +199,7 @@ async function askAll(context: ClientContext, federation: JoinedFederation, owne
         committedPolicyNumber: Math.max(committed === null ? 0 : policyNumberOf(committed), ...voided),
         committed,
         recovered: response.recovered,
+        pendingForHeirs: response.pendingForHeirs,
       };
     },
     { step: 'check-up' },

@@ -22,6 +22,7 @@ import type { DeviceOwnerKey } from '../owner-key.js';
 interface CheckUpExtras extends Pick<Body<'check-up-request'>, 'push' | 'mailCode'> {
   readonly missing?: BackupId[];
   readonly policiesOf?: PoliciesRequest;
+  readonly pendingOf?: BackupId;
   readonly withNames?: true;
 }
 
@@ -32,7 +33,7 @@ export function sendCheckUp(
   owner: DeviceOwnerKey,
   guardian: GuardianApi,
   options: RequestOptions,
-  { missing, policiesOf, withNames, ...signed }: CheckUpExtras = {},
+  { missing, policiesOf, pendingOf, withNames, ...signed }: CheckUpExtras = {},
 ) {
   const { config } = federation;
   return sendDated(context, federation, { index: guardian.index, mayUseOwnTime: true }, async (issuedAt) => {
@@ -57,6 +58,7 @@ export function sendCheckUp(
         withSuite2: true,
         ...(missing && { missing }),
         ...(policiesOf && { policiesOf }),
+        ...(pendingOf && { pendingOf }),
         ...(withNames && { withNames }),
       },
       options,

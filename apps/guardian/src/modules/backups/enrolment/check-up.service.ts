@@ -59,7 +59,7 @@ export class CheckUpService {
    */
   async respond(
     text: string,
-    { missing = [], policiesOf, withNames }: Omit<CheckUpBody, 'request'> = {},
+    { missing = [], policiesOf, pendingOf, withNames }: Omit<CheckUpBody, 'request'> = {},
   ): Promise<CheckUpResponse> {
     const membership = await this.federation.current();
     const request = await fromInput(() => this.verify(text, membership));
@@ -110,10 +110,19 @@ export class CheckUpService {
       ...(deleted.length > 0 && { deleted }),
       ...(closed.length > 0 && { closed }),
       ...(recovered.length > 0 && { recovered }),
+      ...(pendingOf !== undefined && (await this.findPending(rows, pendingOf, membership))),
       ...(standing.size > 0 && { voidPolicies }),
     };
     const { mailCode: code } = request;
     return code === undefined ? response : { ...response, mailCode: await this.channels.sendCode(code, rows) };
+  }
+
+  private async findPending(rows: readonly BackupRow[], backupId: string, membership: Membership) {
+    const [newest] = rows
+      .filter((row) => row.backup_id === backupId && row.status === 'committed')
+      .sort((a, b) => b.backup_version - a.backup_version);
+    const pendingForHeirs = newest && (await this.claims.findPending(newest, membership));
+    return pendingForHeirs && { pendingForHeirs };
   }
 
   /** The device may not know of a deletion: its responses were lost, or someone has a copy of the key. */

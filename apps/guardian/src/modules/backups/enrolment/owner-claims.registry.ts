@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { CheckUpResponse, RecoveredItem } from '@wardkeep/protocol/internal';
+import type { CheckUpResponse, Membership, PendingForHeirs, RecoveredItem } from '@wardkeep/protocol/internal';
 import type { BackupRow } from '../storage/backup.repository.js';
 
 /** A claim as shown to the owner in a check-up. */
@@ -46,6 +46,8 @@ interface ClaimSource {
   findTakeOvers(ownerKey: string, missing: readonly string[]): Promise<OwnerTakeOver[]>;
   /** By manifest id, the standing policy of each version whose row holds another. */
   findPolicies(rows: readonly BackupRow[]): Promise<ReadonlyMap<string, string>>;
+  /** The changes for a version's heirs that are not in force yet; undefined if heirs have no path of their own. */
+  findPending(row: BackupRow, membership: Membership): Promise<PendingForHeirs | undefined>;
 }
 
 /** Lets a higher layer supply the claims for a check-up, so that backups do not depend on claims. */
@@ -84,6 +86,10 @@ export class OwnerClaimsRegistry {
 
   async findPolicies(rows: readonly BackupRow[]): Promise<ReadonlyMap<string, string>> {
     return this.#sourceOf('findPolicies').findPolicies?.(rows) ?? new Map();
+  }
+
+  async findPending(row: BackupRow, membership: Membership): Promise<PendingForHeirs | undefined> {
+    return this.#sourceOf('findPending').findPending?.(row, membership);
   }
 
   async findRecovered(rows: readonly BackupRow[], wanted: WantedPolicies | null): Promise<RecoveredItem[]> {
