@@ -68,7 +68,11 @@ function frozenState(path: string): string {
 function valuesIn(text: string): string[] {
   const leaves = (value: unknown): unknown[] =>
     typeof value === 'object' && value !== null ? Object.values(value).flatMap(leaves) : [value];
-  const { version: _, ...lists } = JSON.parse(text, (name, value) => {
+  // A pending veto is a pending act, and no longer also among its backup's statements.
+  const { pendingVetoes = [] } = JSON.parse(text);
+  const renamed = text.replace('"pendingVetoes":', '"pendingActs":');
+  const { version: _, ...lists } = JSON.parse(renamed, (name, value) => {
+    if (name === 'recentStatements') return value.filter((each: string) => !pendingVetoes.includes(each));
     if (name === 'words') return value.map(factsOfWord);
     const isPlaceholder =
       MARKERS.includes(value) || (name === 'createdAt' && value === 0) || (name === 'backupId' && /^A+$/.test(value));
@@ -108,8 +112,8 @@ describe('when a state of version 1 or 2 is migrated', () => {
     );
   });
 
-  it.each(SCENES)('turns %s into the frozen state of version 3, which version 4 keeps', async (scene) => {
-    expect(await migrated(states[scene])).toBe(inVersion3[scene].replace('{"version":3,', '{"version":4,'));
+  it.each(SCENES)('turns %s into the frozen state of version 3, which version 5 keeps', async (scene) => {
+    expect(await migrated(states[scene])).toBe(inVersion3[scene].replace('{"version":3,', '{"version":5,'));
   });
 
   it.each(SCENES)('shows the same overview of %s, and leaves the store as it is', async (scene) => {

@@ -31,6 +31,8 @@ const first = read('device-state') as Vector;
 const third = read('device-state-3') as Vector & { readonly states: Record<string, string> };
 /** The same for version 4. */
 const fourth = read('device-state-4') as typeof third;
+/** The same for version 5. Its states include those of earlier versions that it stores differently. */
+const fifth = read('device-state-5') as typeof third;
 const imported = async (text: string, passphrase?: string): Promise<DeviceStore> => {
   const store = memoryStore();
   await importState({ store }, text, passphrase === undefined ? {} : { passphrase });
@@ -42,6 +44,7 @@ describe.each([
   [1, first],
   [3, third],
   [4, fourth],
+  [5, fifth],
 ])('when a device state of version %i is read', (_version, vector) => {
   it('reads the stored state', async () => {
     const state = await readState({ store: memoryStore(vector.stored) });
@@ -56,21 +59,21 @@ describe.each([
   });
 
   it('imports what was exported, with and without a passphrase', async () => {
-    expect(await (await imported(vector.sealed, vector.passphrase)).load()).toBe(fourth.stored);
-    expect(await (await imported(vector.plain)).load()).toBe(fourth.stored);
+    expect(await (await imported(vector.sealed, vector.passphrase)).load()).toBe(fifth.stored);
+    expect(await (await imported(vector.plain)).load()).toBe(fifth.stored);
   });
 
-  it('exports to the frozen text of version 4', async () => {
+  it('exports to the frozen text of version 5', async () => {
     const context = { store: memoryStore(vector.stored), rng: seededRng('device-state') };
-    expect(await exportState(context, vector.passphrase)).toBe(fourth.sealed);
+    expect(await exportState(context, vector.passphrase)).toBe(fifth.sealed);
   });
 });
 
-it.each([...Object.entries(third.states), ...Object.entries(fourth.states)])(
-  'writes the state "%s" as it was read, in version 4',
-  async (_name, stored) => {
+it.each([...Object.entries(third.states), ...Object.entries(fourth.states), ...Object.entries(fifth.states)])(
+  'writes the state "%s" as it was read, in version 5',
+  async (name, stored) => {
     const store = memoryStore(stored);
     await changeState({ store }, (state) => state);
-    expect(await store.load()).toBe(stored.replace('{"version":3,', '{"version":4,'));
+    expect(await store.load()).toBe(fifth.states[name] ?? stored.replace(/^\{"version":[34],/, '{"version":5,'));
   },
 );

@@ -126,6 +126,9 @@ export { sendMailCode, type MailCodeSent } from './owner/send-mail-code.js';
 export { subscribeToPush, type PushInput } from './owner/subscribe-to-push.js';
 export type { VaultOfShare, VaultShare } from './owner/vault-share/read-vault-share.js';
 export { answerRelease, confirmOwnClaim } from './owner/answers.js';
+export { pendingActsOf, type ActType, type PendingAct } from './owner/acts/pending-acts.js';
+export { resendAct } from './device/resend-act.js';
+export { undoChange } from './owner/undo-change.js';
 export { veto, vetoFromWarning, type VetoInput, type VetoOutcome } from './owner/veto.js';
 
 // Claimants: an owner on a new device, or the executor who opens an inheritance claim

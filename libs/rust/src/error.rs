@@ -19,13 +19,16 @@ pub struct Error {
     pub message: String,
     /// Set with [`ErrorCode::WrongMemorable`].
     pub guesses_left: Option<u64>,
+    /// Whether the call has sent a signed act that may still take effect. Never say then that nothing has changed.
+    #[serde(default)]
+    pub is_pending: bool,
     /// The errors behind this one. With [`ErrorCode::TooFewGuardians`], there is one for each guardian that failed.
     pub causes: Vec<Error>,
 }
 
 impl Error {
     pub(crate) fn new(code: ErrorCode, message: impl Into<String>) -> Self {
-        Self { code, message: message.into(), guesses_left: None, causes: Vec::new() }
+        Self { code, message: message.into(), guesses_left: None, is_pending: false, causes: Vec::new() }
     }
 
     /// Gives `code` to an error that has none.

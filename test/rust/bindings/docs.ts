@@ -37,6 +37,16 @@ const COMMON: Readonly<Record<string, string>> = {
 
 /** By Rust type. The empty key is the type itself, and the others are members or literals as TypeScript spells them. */
 const DOCS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  ActType: {
+    '': 'What a signed act does.',
+    'check-in': 'Tells the guardians that the owner is alive.',
+    claim: 'Opens a claim.',
+    deletion: 'Deletes a backup.',
+    'erasure-request': 'Asks the guardians to erase what is deleted or replaced.',
+    join: "Joins another heir's claim.",
+    policy: 'Changes the conditions, the heirs or the address for warnings.',
+    withdraw: 'Withdraws a claim.',
+  },
   AnswerReleaseAnswer: {
     '': "The owner's answer to the warning that someone has opened a backup.",
     mine: 'She opened it herself, on another device.',

@@ -103,7 +103,13 @@ describe('when a page calls the client in a worker', () => {
     expect(joined.fingerprint).toHaveLength(12);
     expect(events).toContainEqual({ step: 'check-currency', state: 'done' });
     const nothing = { backups: [], enrolments: [], claims: [], joins: [] };
-    expect(await client.overview()).toEqual({ federations: [joined], ...nothing, exposures: [], pendingVetoes: [] });
+    expect(await client.overview()).toEqual({
+      federations: [joined],
+      ...nothing,
+      exposures: [],
+      pendingActs: [],
+      vetoes: [],
+    });
     expect(await client.federation()).toEqual(joined);
   });
 

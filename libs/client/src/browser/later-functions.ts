@@ -14,6 +14,8 @@ export { changeOwnerContact } from '../owner/change-owner-contact.js';
 export { previewPolicyChange, changePolicyChecked } from '../owner/changes/checked-policy.js';
 export { previewRenewal, renew } from '../owner/changes/renew.js';
 export { deleteBackup } from '../owner/delete-backup.js';
+export { resendAct } from '../device/resend-act.js';
+export { undoChange } from '../owner/undo-change.js';
 export { requestErasure } from '../owner/request-erasure.js';
 export { enrol } from '../owner/enrol.js';
 export { joinAndEnrol } from '../owner/join-and-enrol.js';

@@ -84,6 +84,8 @@ export const OPERATIONS = {
   changeOwnerContact: shared(1),
   deleteBackup: exclusive(2),
   requestErasure: shared(2),
+  resendAct: exclusive(1),
+  undoChange: exclusive(1),
   openClaim: exclusive(1),
   joinClaim: exclusive(1),
   joinStatus: shared(1),

@@ -37,6 +37,7 @@ import {
   responsesIn,
   type VerifiedHealth,
 } from './assess-backups.js';
+import { confirmActs } from './confirm-acts.js';
 import { findAttendedRestores, deathReports, otherBackupsIn, otherReleasesIn, versionInForce } from './findings.js';
 import { saveExposures } from './exposures.js';
 import { haveOtherKeys } from '../core/other-keys.js';
@@ -53,8 +54,8 @@ import { mayBeOutranked, reaffirmPolicy } from '../owner/reaffirm-policy.js';
  * Challenges every guardian, with a fresh nonce, to prove that it holds its parts of this device's backups, and
  * collects the claims on them. After an epoch transition it asks the new guardians and stores the new epoch parts.
  * It also signs the standing policy again where `dropEnrolment` or `recover` could not, and completes a take-over
- * whose responses were lost, or of a will whose wait is over. It resends vetoes that guardians may lack, and stores the
- * releases that `answerRelease` answers.
+ * whose responses were lost, or of a will whose wait is over. It resends vetoes that guardians may lack, confirms the
+ * pending acts that they hold, and stores the releases that `answerRelease` answers.
  *
  * @example
  * ```ts
@@ -72,12 +73,13 @@ export async function checkUp(context: ClientContext, federationId?: FederationI
   await eraseLeftoverBlinds(context);
   await confirmTakeOvers(context, known);
   await resumeWills(context, known.federationId);
-  const perOwnerKey = await acrossEpochs(
+  const asked = await acrossEpochs(
     context,
     known,
     (federation) => withProgress(context, 'check-up', () => queryAllGuardians(context, federation)),
     (perKey) => perKey.some(({ outcomes }) => hasEpochMismatch(outcomes)),
   );
+  const perOwnerKey = await confirmActs(context, asked);
   const healths = (
     await Promise.all(perOwnerKey.map((each) => assessBackups(each, federationTime(context, known))))
   ).flat();

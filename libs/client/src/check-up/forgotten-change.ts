@@ -22,7 +22,7 @@ export function hasForgottenChange(
     );
     const hasChange =
       stored.endsAt === undefined
-        ? statements.some((text) => isSameOrLaterPolicy(text, stored))
+        ? statements.some((text) => isPolicyFrom(text, stored.backupId, policyNumberOf(stored)))
         : deleted.some(({ manifestId }) => held.some((each) => each.manifestId === manifestId));
     return held.length > 0 && !hasChange;
   });
@@ -46,10 +46,11 @@ export function isRecoveryForgotten(
   return wasRestoredSince && unaware.length >= size.recoverThreshold;
 }
 
-function isSameOrLaterPolicy(text: string, stored: StoredBackup): boolean {
+/** Whether the text is a policy of that backup with at least that number. */
+export function isPolicyFrom(text: string, id: string, least: number): boolean {
   try {
     const { backupId, number } = parseEnvelopeOf(text, 'policy').body;
-    return backupId === stored.backupId && number >= policyNumberOf(stored);
+    return backupId === id && number >= least;
   } catch (error) {
     // Responses contain other statements too.
     if (isProtocolError(error)) return false;

@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import type { CheckUpResult } from '../owner/health/result.js';
 import type { DeviceOverview } from '../device/views.js';
 import { encodeBase64url } from '@wardkeep/crypto/internal';
-import { finishedElsewhere, liveClaims, vetoedClaims } from './seen-claims.js';
+import { finishedElsewhere, liveClaims } from './seen-claims.js';
 
 const id = (byte: number): string => encodeBase64url(new Uint8Array(32).fill(byte));
 const report = (status: string, approvals: number) => {
@@ -70,21 +70,6 @@ describe('when a check-up reports claims', () => {
       expect(liveClaims(claims, [opened(1, 'right')], SIZE)).toEqual([]);
     },
   );
-
-  it('calls a claim vetoed once, and only if a quorum says so and nobody reports it live', () => {
-    const size = { ...SIZE, approvalThreshold: 3 };
-    const [vetoed, waiting] = [report('vetoed', 1), report('waiting', 1)];
-    const stopped = seen(1, vetoed, vetoed, vetoed);
-    const claims = [
-      stopped,
-      { ...stopped, backupId: 'c' },
-      seen(2, vetoed, vetoed),
-      seen(3, vetoed, vetoed, vetoed, waiting),
-      seen(4, vetoed, vetoed, vetoed),
-      { ...seen(4, waiting, waiting, waiting), backupId: 'c' },
-    ];
-    expect(vetoedClaims(claims, size).map(({ claimId }) => claimId)).toEqual([id(1)]);
-  });
 
   it('offers one veto for all waiting backups of a claim that has opened another', () => {
     const waiting = (backupId: string, releasableAt: number) => ({

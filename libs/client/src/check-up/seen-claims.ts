@@ -103,19 +103,5 @@ export function finishedElsewhere(claims: CheckUpResult['claims'], device: Devic
     .filter((each) => device.claims.every(({ claimId }) => claimId !== each.claimId));
 }
 
-/** The claims that q guardians report as vetoed, and that no guardian reports as live. Each is listed once. */
-export function vetoedClaims(
-  claims: CheckUpResult['claims'],
-  size: Size & Pick<FederationSize, 'approvalThreshold'>,
-): Reported[] {
-  const live = liveClaims(claims, [], size).map(({ claimId }) => claimId);
-  const vetoed = claims.filter(
-    ({ claimId, reports }) =>
-      !live.includes(claimId) &&
-      [...reports.values()].filter(({ status }) => status === 'vetoed').length >= size.approvalThreshold,
-  );
-  return [...new Map(vetoed.map((each) => [each.claimId, each])).values()];
-}
-
 const isRecovered = ({ guesses }: DeviceOverview['claims'][number]): boolean =>
   guesses.some(({ status }) => status === 'right');

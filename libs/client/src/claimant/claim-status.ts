@@ -23,6 +23,7 @@ import {
   type StoredClaim,
   median,
 } from '../core/index.js';
+import { confirmClaimActs } from '../owner/acts/send-act.js';
 import { changeClaim, getStoredClaim, loadClaim, type OpenedClaim } from './claim/claim-session.js';
 import { summarizeClaim, type ClaimSummary } from './claim/claim-summary.js';
 import { disputeIn } from './claim/dispute.js';
@@ -128,6 +129,11 @@ export async function claimStatus(context: ClientContext, claimId?: string): Pro
   rememberListed(context, claim.claimId, queried.backups);
   const { wills } = await settleWills(context, current, queried.responses);
   const report = { ...buildStatusReport(current, queried, wills), ...reportedCorrection(context, known) };
+  await confirmClaimActs(
+    context,
+    claim.claimId,
+    ['withdrawn', 'expired'].includes(report.status) ? ['claim', 'withdraw'] : ['claim'],
+  );
   // A dispute is not stored, and `vetoed` without it would say that the owner has stopped the claim.
   const status = report.status === 'vetoed' && report.dispute !== undefined ? 'approved' : report.status;
   // Cached, so that an app can show the last known status before its first request.

@@ -1,11 +1,13 @@
 /** Removes a claim from the device. */
 import { changeState, InputError, type ClientContext } from '../core/index.js';
+import { findActs, withoutActs } from '../owner/acts/pending-acts.js';
 import { withOwnClaims } from '../owner/answers.js';
 import { isRecovery, uninstalledKeys } from './claim/erased-secrets.js';
 
 /**
  * Deletes an opened or joined claim and its keys from this device. Guardians are not notified and let the claim expire;
- * `withdrawClaim` closes it. A new owner key that guardians may have accepted stays on the device.
+ * `withdrawClaim` closes it. A new owner key that guardians may have accepted stays on the device, and so does a pending
+ * withdrawal.
  *
  * @example
  * ```ts
@@ -30,6 +32,8 @@ export async function dropClaim(context: Pick<ClientContext, 'store'>, claimId: 
     const own = state.claims
       .filter((claim) => claim.claimId === claimId && isRecovery(claim))
       .map((claim) => claim.claimId);
-    return { ...withOwnClaims(state, own), owners: [...state.owners, ...kept], claims, joins };
+    // Without its keys, nobody could continue a claim or join that is sent again.
+    const unusable = (['claim', 'join'] as const).flatMap((type) => findActs(state, { type, claimId }));
+    return { ...withOwnClaims(withoutActs(state, unusable), own), owners: [...state.owners, ...kept], claims, joins };
   });
 }

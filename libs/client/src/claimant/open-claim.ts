@@ -2,6 +2,7 @@
 import { cryptoReady, SecretBytes } from '@wardkeep/crypto/internal';
 import {
   buildClaim,
+  parseEnvelopeOf,
   plainIdentity,
   plainText,
   verificationWords,
@@ -18,6 +19,8 @@ import {
   collect,
   culpritsOf,
   withProgress,
+  openFederation,
+  readState,
   summarizeOutcomes,
   quorumError,
   hasEpochMismatch,
@@ -25,9 +28,13 @@ import {
   type GuardianOutcome,
   type JoinedFederation,
   type Outcome,
+  type StoredAct,
   type StoredClaim,
   membershipForSealing,
 } from '../core/index.js';
+import { isProvenNotDone } from '../core/not-done.js';
+import { describeAct } from '../owner/acts/pending-acts.js';
+import { performAct } from '../owner/acts/send-act.js';
 import { openForClaim } from '../core/refresh-federation.js';
 import { dropClaim } from './drop-claim.js';
 import { findAdmissionCode } from './claim/admission-code.js';
@@ -74,7 +81,8 @@ const GRACE_MS = 1000;
  * ```
  * @throws ProtocolError as `normalizeIdentity`; CLAIM_INVALID, EVIDENCE_TOO_LARGE
  * @throws RefusedError if guardians agree on a rejection, such as CLOCK_SKEW
- * @throws TooFewGuardiansError if no guardian accepts; with the code CLAIMS_FULL or RATE_LIMITED, pass an `admissionCode` or wait
+ * @throws TooFewGuardiansError if no guardian accepts; with the code CLAIMS_FULL or RATE_LIMITED, pass an `admissionCode` or wait.
+ *   With `isPending` the device keeps the claim, which guardians may have
  */
 export async function openClaim(context: ClientContext, input: OpenClaimInput): Promise<ClaimOpened> {
   await cryptoReady();
@@ -86,10 +94,12 @@ export async function openClaim(context: ClientContext, input: OpenClaimInput): 
     context,
     federation,
     async (current) => {
-      if (abandoned !== null) await dropClaim(context, abandoned);
+      const kept = (await readState(context)).claims.find(({ claimId }) => claimId === abandoned);
+      if (kept !== undefined) await dropClaim(context, kept.claimId);
       const built = await buildAndStore(context, current, input);
       abandoned = built.claim.id;
-      return sendClaim(context, current, built, input);
+      const act = { statement: built.claim.text, parcels: [...built.parcels] };
+      return sendClaim(context, current, act, input.admissionCode);
     },
     ({ outcomes }) => hasEpochMismatch(outcomes),
   );
@@ -139,35 +149,51 @@ async function buildAndStore(
   return built;
 }
 
-/** @returns outcomes only if fewer than q accepted, so that a claim that q guardians hold is never rebuilt */
-async function sendClaim(
-  context: ClientContext,
-  federation: JoinedFederation,
-  built: BuiltClaim,
-  input: OpenClaimInput,
-): Promise<{ readonly opened: ClaimOpened; readonly outcomes: readonly Outcome<unknown>[] }> {
-  const need = federation.config.size.approvalThreshold;
-  const { outcomes, ok, enough } = await withProgress(context, 'open-claim', () =>
-    collect(
-      context,
-      federation.guardians,
-      (guardian, options) => guardian.openClaim(requestOf(built, input), options),
-      { step: 'open-claim', need, graceMs: GRACE_MS },
-    ),
-  );
-  if (ok.length === 0) throw quorumError('open-claim', 1, outcomes);
-  const opened = {
-    claimId: built.claim.id,
-    words: verificationWords(built.claim.id),
-    guardians: summarizeOutcomes(outcomes),
-    culprits: culpritsOf(outcomes),
-  };
-  return { opened, outcomes: enough ? [] : outcomes };
+/** Sends a pending claim again. Its admission code is not stored. */
+export async function resendClaim(context: ClientContext, act: StoredAct): Promise<readonly GuardianOutcome[]> {
+  const federation = await openFederation(context, describeAct(act).federationId);
+  const { opened } = await acrossEpochs(context, federation, (current) => sendClaim(context, current, act));
+  return opened.guardians;
 }
 
-function requestOf({ claim, parcels }: BuiltClaim, { admissionCode }: OpenClaimInput) {
-  const request = { claim: claim.text, parcels: [...parcels] };
-  return admissionCode === undefined ? request : { ...request, admissionCode: findAdmissionCode(admissionCode) };
+/**
+ * A claim is done once one guardian has it, who passes it on.
+ *
+ * @returns outcomes only if fewer than q accepted, so that a claim that q guardians hold is never rebuilt
+ */
+function sendClaim(
+  context: ClientContext,
+  federation: JoinedFederation,
+  act: StoredAct,
+  admissionCode?: string,
+): Promise<{ readonly opened: ClaimOpened; readonly outcomes: readonly Outcome<unknown>[] }> {
+  const { size } = federation.config;
+  const { id: claimId } = parseEnvelopeOf(act.statement, 'claim');
+  const request = {
+    claim: act.statement,
+    parcels: act.parcels ?? [],
+    ...(admissionCode !== undefined && { admissionCode: findAdmissionCode(admissionCode) }),
+  };
+  return performAct(context, act, async (onNotDone) => {
+    const { outcomes, ok, enough } = await withProgress(context, 'open-claim', () =>
+      collect(context, federation.guardians, (guardian, options) => guardian.openClaim(request, options), {
+        step: 'open-claim',
+        need: size.approvalThreshold,
+        graceMs: GRACE_MS,
+      }),
+    );
+    if (ok.length === 0) {
+      if (isProvenNotDone(outcomes, size)) onNotDone();
+      throw quorumError('open-claim', 1, outcomes);
+    }
+    const opened = {
+      claimId,
+      words: verificationWords(claimId),
+      guardians: summarizeOutcomes(outcomes),
+      culprits: culpritsOf(outcomes),
+    };
+    return { opened, outcomes: enough ? [] : outcomes };
+  });
 }
 
 /** Normalised in the same way as the details that are sealed to guardians. */

@@ -2,9 +2,10 @@
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import { parseEnvelopeOf, signStatement, type StatementId } from '@wardkeep/protocol/internal';
 import { federationTime } from '../core/clock-correction.js';
-import { InputError, readState, type ClientContext, type GuardianOutcome } from '../core/index.js';
-import { submitToQuorum } from '../core/submit.js';
-import { changeClaim, loadClaim, type OpenedClaim } from './claim/claim-session.js';
+import { InputError, readState, type ClientContext, type GuardianOutcome, type StoredAct } from '../core/index.js';
+import { findActs } from '../owner/acts/pending-acts.js';
+import { sendAct } from '../owner/acts/send-act.js';
+import { loadClaim, type OpenedClaim } from './claim/claim-session.js';
 import { uninstalledKeys } from './claim/erased-secrets.js';
 import { dropClaim } from './drop-claim.js';
 
@@ -27,16 +28,24 @@ export interface ClaimWithdrawn {
  * @param claimId - defaults to the newest claim of this device
  * @throws InputError NOT_CLAIMED; INPUT_INVALID if the claim holds the only copy of a new owner key, which recovering
  *   again installs
- * @throws RefusedError if guardians agree on a rejection; TooFewGuardiansError if fewer than q accept
+ * @throws RefusedError if guardians agree on a rejection; TooFewGuardiansError if fewer than q accept. See
+ *   `ClientError.isPending`
  */
 export async function withdrawClaim(context: ClientContext, claimId?: string): Promise<ClaimWithdrawn> {
   await cryptoReady();
   const claim = await loadClaim(context, claimId);
   await requireNoOwnerKey(context, claim);
-  const text = claim.stored.withdrawal ?? (await signAndStore(context, claim));
-  const guardians = await submitToQuorum(context, claim.federation, { text });
-  await dropClaim(context, claim.claimId);
+  const [pending] = findActs(await readState(context), { type: 'withdraw', claimId: claim.claimId });
+  const guardians = await sendWithdrawal(context, pending ?? { statement: signWithdrawal(context, claim) });
   return { claimId: claim.claimId, guardians };
+}
+
+/** Once the withdrawal is done, deletes its claim, unless the user has already. */
+export async function sendWithdrawal(context: ClientContext, act: StoredAct): Promise<readonly GuardianOutcome[]> {
+  const { claimId } = parseEnvelopeOf(act.statement, 'withdraw').body;
+  const guardians = await sendAct(context, act);
+  if ((await readState(context)).claims.some((each) => each.claimId === claimId)) await dropClaim(context, claimId);
+  return guardians;
 }
 
 /** Some guardians may already have accepted the new owner key and will replicate it. */
@@ -48,13 +57,11 @@ async function requireNoOwnerKey(context: ClientContext, { stored }: OpenedClaim
     );
 }
 
-async function signAndStore(context: ClientContext, claim: OpenedClaim): Promise<string> {
+function signWithdrawal(context: ClientContext, claim: OpenedClaim): string {
   const { federation, claimId, session, stored } = claim;
   const { federationId, epoch } = federation.config;
   const { signer } = parseEnvelopeOf(stored.claim, 'claim').body;
   const issuedAt = federationTime(context, federation);
   const fields = { type: 'withdraw' as const, version: 1 as const, federationId, epoch, signer, issuedAt, claimId };
-  const { text } = signStatement<'withdraw'>(fields, session.signing);
-  await changeClaim(context, claimId, (now) => ({ ...now, withdrawal: text }));
-  return text;
+  return signStatement<'withdraw'>(fields, session.signing).text;
 }

@@ -1,6 +1,12 @@
 /** The base error class, and the errors that a single guardian causes. */
 /** Base class of the errors that this package throws deliberately. */
 export abstract class ClientError<Code extends string = string> extends Error {
+  /**
+   * Set if the call has sent a signed act that may still take effect. Never say then that nothing has changed. `pendingActsOf`
+   * lists the act, unless it is an enrolment or a take-over, which the next call finishes.
+   */
+  declare readonly isPending?: true;
+
   /** @param message - lower case, without a full stop and without secrets */
   constructor(
     readonly code: Code,

@@ -34,6 +34,7 @@ export { culpritsOf, hasEpochMismatch, outcomeOfError, type OkOutcome, type Outc
 export { type ProgressEvent, type ProgressListener } from './progress.js';
 export { quorumError, rejectionsWith, summarizeOutcomes, type GuardianOutcome } from './rejections.js';
 export { findSharedReason, isBusyCode, isPassingCode, type SharedReason } from './shared-reason.js';
+export { type StoredAct } from './state/act-state.js';
 export {
   type StoredAttempt,
   type StoredClaim,

@@ -5,6 +5,7 @@ import { collect, type Collected } from './collect.js';
 import { type ClientContext, withProgress } from './context.js';
 import type { JoinedFederation } from './federation.js';
 import { RefusedError } from './guardian-errors.js';
+import { asPending, isProvenNotDone } from './not-done.js';
 import { hasEpochMismatch } from './outcome.js';
 import { type GuardianOutcome, quorumError, summarizeOutcomes } from './rejections.js';
 
@@ -16,6 +17,8 @@ interface SubmitOptions {
   readonly need: (size: FederationSize) => number;
   /** Milliseconds to keep waiting for the others once enough have accepted. */
   readonly graceMs?: number;
+  /** Called before the error is thrown, if the guardians' refusals prove that the statement takes no effect. */
+  readonly onNotDone?: (() => void) | undefined;
 }
 
 const GRACE_MS = 1000;
@@ -28,7 +31,7 @@ const GRACE_MS = 1000;
  * @param submitted - one statement with its parcels, or several in dependency order, of which the last must be accepted
  * @returns the statement id from each guardian that accepted, the outcomes of the others, and `isVoid` if t
  *   guardians call the statement void or too few accepted it as valid
- * @throws RefusedError if guardians agree on a rejection; TooFewGuardiansError
+ * @throws RefusedError if guardians agree on a rejection; TooFewGuardiansError. Both have `isPending` without such proof
  */
 export async function submitStatements(
   context: ClientContext,
@@ -39,8 +42,10 @@ export async function submitStatements(
   const statements =
     'text' in submitted ? [submitted.parcels === undefined ? submitted.text : submitted] : [...submitted];
   let hasSeenLaterEpoch = false;
+  let isNotDone = false;
   const submitTo = async ({ guardians, config }: JoinedFederation) => {
     hasSeenLaterEpoch = false;
+    isNotDone = false;
     const need = options.need(config.size);
     const voiding = new Set<number>();
     const collected = await collect<string>(
@@ -59,6 +64,7 @@ export async function submitStatements(
       },
       { step: 'carry', need, graceMs: options.graceMs ?? GRACE_MS },
     );
+    isNotDone = isProvenNotDone(collected.outcomes, config.size);
     if (!collected.enough) throw quorumError('carry', need, collected.outcomes);
     const valid = collected.ok.filter(({ index }) => !voiding.has(index));
     return { ...collected, isVoid: voiding.size >= config.size.recoverThreshold || valid.length < need };
@@ -69,7 +75,11 @@ export async function submitStatements(
     submitTo,
     ({ outcomes }) => hasSeenLaterEpoch || hasEpochMismatch(outcomes),
     (error) => hasSeenLaterEpoch || isEpochMismatch(error),
-  );
+  ).catch((error: unknown) => {
+    if (!isNotDone) throw asPending(error);
+    options.onNotDone?.();
+    throw error;
+  });
 }
 
 /** Submits one statement as a progress step, and requires q guardians to accept it. */
@@ -77,8 +87,10 @@ export async function submitToQuorum(
   context: ClientContext,
   federation: JoinedFederation,
   statement: SubmittedStatement,
+  onNotDone?: () => void,
 ): Promise<readonly GuardianOutcome[]> {
-  const submit = () => submitStatements(context, federation, statement, { need: (size) => size.approvalThreshold });
+  const submit = () =>
+    submitStatements(context, federation, statement, { need: (size) => size.approvalThreshold, onNotDone });
   const { outcomes, isVoid } = await withProgress(context, 'carry', submit);
   return summarizeOutcomes(outcomes).map((each) => (isVoid ? { ...each, isVoid } : each));
 }

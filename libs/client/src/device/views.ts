@@ -24,7 +24,8 @@ import {
   type StoredEnrolment,
 } from '../core/index.js';
 import { exposuresOf, type Exposure } from '../owner/answers.js';
-import { pendingVetoesOf, type PendingVeto } from '../owner/veto.js';
+import { pendingActsOf, type PendingAct } from '../owner/acts/pending-acts.js';
+import { doneVetoesOf, type DoneVeto } from '../owner/veto.js';
 import { mailOf, type OwnMail } from '../owner/confirm-mail.js';
 import { membershipView, type FederationView } from './federation-view.js';
 import { isFinished } from '../claimant/claim/erased-secrets.js';
@@ -49,7 +50,10 @@ export interface DeviceOverview {
   readonly joins: readonly JoinOverview[];
   /** Items that someone else has opened. She must move her funds, or say that it was she: see `answerRelease`. */
   readonly exposures: readonly Exposure[];
-  readonly pendingVetoes: readonly PendingVeto[];
+  /** What she has signed and sent, and too few guardians have confirmed. */
+  readonly pendingActs: readonly PendingAct[];
+  /** Her recent vetoes that guardians have accepted. */
+  readonly vetoes: readonly DoneVeto[];
 }
 
 export interface BackupOverview extends Readonly<Pick<StoredBackup, 'identity' | 'newIdentity'>> {
@@ -167,7 +171,8 @@ export async function deviceOverview(context: ClientContext): Promise<DeviceOver
   return {
     federations,
     exposures,
-    pendingVetoes: pendingVetoesOf(state),
+    pendingActs: pendingActsOf(state),
+    vetoes: doneVetoesOf(state),
     backups: await Promise.all(
       state.backups.map(async (backup) => ({
         ...backupOverview(backup, membershipOf(backup)),

@@ -24,8 +24,8 @@ import {
   type StoredJoin,
   membershipForSealing,
 } from '../core/index.js';
-import { submitToQuorum } from '../core/submit.js';
 import { openForClaim } from '../core/refresh-federation.js';
+import { sendAct } from '../owner/acts/send-act.js';
 
 /** Input to {@link joinClaim}. */
 export interface JoinClaimInput {
@@ -58,7 +58,7 @@ export interface ClaimJoined {
  * ```
  * @throws InputError INPUT_INVALID for a malformed claim code; NOT_JOINED
  * @throws ProtocolError as `normalizeIdentity`; RefusedError such as CLAIM_NOT_FOUND, CLAIM_CLOSED, JOINS_FULL;
- *   TooFewGuardiansError
+ *   TooFewGuardiansError. See `ClientError.isPending`
  */
 export async function joinClaim(context: ClientContext, input: JoinClaimInput): Promise<ClaimJoined> {
   await cryptoReady();
@@ -71,7 +71,7 @@ export async function joinClaim(context: ClientContext, input: JoinClaimInput): 
     return await sendJoin(context, federation, stored);
   } catch (error) {
     if (!isRejectedAsOutdated(error)) throw error;
-    // `submitToQuorum` has followed the epoch transition and stored it.
+    // `sendAct` has followed the epoch transition and stored it.
     const current = await openFederation(context, federation.federationId);
     if (parseEnvelopeOf(stored.join, 'join').body.configId === current.config.id) throw error;
     return sendJoin(context, current, await buildAndStore(context, current, claimId, input));
@@ -89,7 +89,7 @@ async function sendJoin(
   federation: JoinedFederation,
   { claimId, join, parcels }: StoredJoin,
 ): Promise<ClaimJoined> {
-  const guardians = await submitToQuorum(context, federation, { text: join, parcels: [...parcels] });
+  const guardians = await sendAct(context, { statement: join, parcels }, federation);
   const words = verificationWords(parseEnvelopeOf(join, 'join').id);
   return { claimId, words, guardians };
 }

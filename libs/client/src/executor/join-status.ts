@@ -14,6 +14,7 @@ import { summarizeClaim, type ClaimSummary } from '../claimant/claim/claim-summa
 import { queryClaim } from '../claimant/claim/query-claim.js';
 import { acrossEpochs } from '../core/across-epochs.js';
 import { reportedCorrection } from '../core/clock-correction.js';
+import { confirmClaimActs } from '../owner/acts/send-act.js';
 
 /** Result of {@link joinStatus}. A joined heir sees the progress but receives no secrets. */
 export interface JoinStatusReport extends ClaimSummary {
@@ -47,6 +48,9 @@ export async function joinStatus(context: ClientContext, claimId?: string): Prom
   const { asking, queried } = await acrossEpochs(context, federation, ask, ({ queried: { outcomes } }) =>
     hasEpochMismatch(outcomes),
   );
+  // A guardian answers only the key of a join that it holds.
+  if (queried.responses.size >= asking.federation.config.size.approvalThreshold)
+    await confirmClaimActs(context, stored.claimId, ['join']);
   return {
     ...summarizeClaim(asking, queried),
     ...reportedCorrection(context, federation),

@@ -1,5 +1,5 @@
 /** Changes the policy (release conditions) and plan (information for guardians) of a backup. */
-import { cryptoReady } from '@wardkeep/crypto/internal';
+import { canonicalizeSent, cryptoReady } from '@wardkeep/crypto/internal';
 import {
   buildPolicy,
   deriveContentKey,
@@ -13,22 +13,21 @@ import {
 import { federationTime } from '../core/clock-correction.js';
 import { acrossEpochs } from '../core/across-epochs.js';
 import {
-  changeState,
   InputError,
   readState,
   type ClientContext,
   type GuardianOutcome,
-  type StoredBackup,
   membershipForSealing,
 } from '../core/index.js';
-import { submitToQuorum } from '../core/submit.js';
+import { findActs, withPendingPolicy } from './acts/pending-acts.js';
+import { sendAct } from './acts/send-act.js';
 import { requireChosen } from './health/open-choice.js';
 import { requireStillOwn } from './health/standing.js';
 import { fetchBackupReport, withNewest } from './enrolment/latest-version.js';
 import { prepareForHeirs } from './enrolment/policy-for-heirs.js';
 import { isSameBackup } from './same-backup.js';
 import { isSealedFor } from './enrolment/stage-and-commit.js';
-import { highestPolicyNumber, policyNumberOf, stagedAbove } from './enrolment/staged-policies.js';
+import { highestPolicyNumber } from './enrolment/staged-policies.js';
 import { openOwnBackup } from './owner-statement.js';
 import { readPlan } from './read-policy.js';
 
@@ -50,7 +49,8 @@ export interface PolicyChange {
  *
  * @throws ProtocolError POLICY_INVALID; InputError NOT_JOINED, NOT_ENROLLED, BACKUP_DELETED
  * @throws InputError INPUT_INVALID if a renewal was interrupted during its commit and must be resumed first
- * @throws RefusedError such as POLICY_INVALID or OWNER_KEY_REPLACED; TooFewGuardiansError
+ * @throws RefusedError such as POLICY_INVALID or OWNER_KEY_REPLACED; TooFewGuardiansError. With `isPending`, the change may
+ *   yet take effect: see `resendAct` and `undoChange`
  */
 export function changePolicy(context: ClientContext, change: PolicyChange): Promise<readonly GuardianOutcome[]> {
   return amendPolicy(context, change, () => change, { mayChoose: true });
@@ -58,37 +58,43 @@ export function changePolicy(context: ClientContext, change: PolicyChange): Prom
 
 /**
  * Like {@link changePolicy}, but derives the change from the newest policy, even if another device of the owner signed
- * it.
+ * it, or it is still pending. A change that equals the pending one resends that.
  *
- * @param amend - receives the newest policy and its plan, which is null if there is none or this device cannot decrypt
- *   it
+ * @param amend - receives the newest policy, its plan, and whether it is pending. The plan is null if there is none or this
+ *   device cannot decrypt it
+ * @param options - `isRestatement` is for signing an earlier policy again, which leaves nothing to undo
  * @throws InputError CONDITIONS_UNCONFIRMED as `requireChosen`, unless the change `mayChoose`. It is then signed as her choice, if one
  *   is open
  */
 export async function amendPolicy(
   context: ClientContext,
   { backupId, federationId }: Pick<PolicyChange, 'backupId' | 'federationId'>,
-  amend: (newest: Body<'policy'>, plan: Plan | null) => Omit<PolicyToSign, 'number'>,
-  { mayChoose = false } = {},
+  amend: (newest: Body<'policy'>, plan: Plan | null, isPending: boolean) => Omit<PolicyToSign, 'number'>,
+  { mayChoose = false, isRestatement = false } = {},
 ): Promise<readonly GuardianOutcome[]> {
   await cryptoReady();
   const { federation: joined, key, owner, stored } = await openOwnBackup(context, backupId, federationId);
   const { backups, enrolments } = await readState(context);
   const committing = enrolments.find((each) => isSameBackup(each, stored) && each.commit !== null);
   // The plan is sealed to the current guardians, so it is rebuilt after an epoch transition.
-  const { text, outcomes } = await acrossEpochs(context, joined, async (federation) => {
+  return acrossEpochs(context, joined, async (federation) => {
     const { config } = federation;
     // Another device of the owner may have set a newer policy.
     const report = await fetchBackupReport(context, federation, owner, stored);
     const { latest, standing } = report;
     requireStillOwn(standing, stored);
-    const number = Math.max(highestPolicyNumber(stored) + 1, latest?.numbers.policyNumber ?? 0);
-    const newest = withNewest(stored, latest);
+    const state = await readState(context);
+    const newest = withPendingPolicy(state, withNewest(stored, latest));
+    const pending = findActs(state, { backupId }).find(({ statement }) => statement === newest.policy);
+    const highest = highestPolicyNumber(withPendingPolicy(state, stored));
+    const number = Math.max(highest + 1, latest?.numbers.policyNumber ?? 0);
     // The change would outrank the renewal's conditions without being based on them.
     if (committing !== undefined && newest.manifest === stored.manifest && isSealedFor(committing, config))
       throw new InputError('INPUT_INVALID', 'a renewal of this backup was interrupted: resume it first');
     if (!mayChoose) requireChosen(report, newest, config.size);
-    const { paths: asked, plan } = amend(parseEnvelopeOf(newest.policy, 'policy').body, await readPlan(newest, owner));
+    const before = parseEnvelopeOf(newest.policy, 'policy').body;
+    const planBefore = await readPlan(newest, owner);
+    const { paths: asked, plan } = amend(before, planBefore, pending !== undefined);
     const { suite, paths: enrolled } = parseEnvelopeOf(newest.manifest, 'manifest').body.header;
     const unlock = enrolled.inheritance?.unlock;
     const membership = await membershipForSealing(context, federation);
@@ -96,6 +102,9 @@ export async function amendPolicy(
     const signed = [newest, ...backups].map(({ policy }) => policy);
     const inheritance = asked.inheritance && prepareForHeirs(asked.inheritance, signed, config, { issuedAt, unlock });
     const paths = { ...asked, ...(inheritance && { inheritance }) };
+    const isRepeat = canonicalizeSent([paths, plan ?? null]) === canonicalizeSent([before.paths, planBefore]);
+    if (pending !== undefined && isRepeat && before.epoch === config.epoch)
+      return sendAct(context, pending, federation);
     // Until a renewal, the next recovery gets only the bundle's plan key, so the content key must follow from that. After another
     // device's renewal, the recovered bundle must not open the plan.
     const bundlePlanKey = newest.manifest === stored.manifest ? stored.bundlePlanKey : undefined;
@@ -103,21 +112,9 @@ export async function amendPolicy(
     const toSign = { number, paths, plan, isChoice: latest !== null && latest.choice !== null };
     const input = { membership, ownerKey: key, backupId, suite, policy: toSign, issuedAt, contentKey };
     const { policy, parcels } = await buildPolicy(input, context.rng).finally(() => contentKey?.wipe());
-    const statement = { text: policy.text, parcels: [...parcels] };
-    return { text: policy.text, outcomes: await submitToQuorum(context, federation, statement) };
+    // What she has chosen against may be a thief's, and signing a plan that this device cannot read would erase it.
+    const canUndo = !isRestatement && !toSign.isChoice && (planBefore !== null || before.plan === null);
+    const replaces = canUndo ? (pending?.replaces ?? newest.policy) : undefined;
+    return sendAct(context, { statement: policy.text, parcels: [...parcels], replaces }, federation);
   });
-  await savePolicy(context, { ...stored, policy: text });
-  return outcomes;
-}
-
-/** Stores a backup's standing policy, and forgets the staged ones that it outranks. */
-async function savePolicy(context: ClientContext, changed: StoredBackup): Promise<void> {
-  await changeState(context, (state) => ({
-    ...state,
-    backups: state.backups.map((old) =>
-      isSameBackup(old, changed)
-        ? { ...old, policy: changed.policy, stagedPolicies: stagedAbove(old, policyNumberOf(changed)) }
-        : old,
-    ),
-  }));
 }

@@ -1,13 +1,17 @@
 /** Records an owner's sign of life. */
 import { cryptoReady, encodeBase64url } from '@wardkeep/crypto/internal';
-import { signStatement, type BackupId, type FederationId } from '@wardkeep/protocol/internal';
+import { parseEnvelope, signStatement, type BackupId, type FederationId } from '@wardkeep/protocol/internal';
 import { acrossEpochs } from '../core/across-epochs.js';
 import { askTime } from '../core/ask-time.js';
-import type { ClientContext, GuardianOutcome } from '../core/index.js';
+import { readState, type ClientContext, type GuardianOutcome } from '../core/index.js';
+import { findActs } from './acts/pending-acts.js';
+import { sendAct } from './acts/send-act.js';
 import { requireClaimsAnswered } from './open-claims.js';
-import { submitOwnerStatement, openOwnBackup, ownerStatementFields } from './owner-statement.js';
+import { openOwnBackup, ownerStatementFields } from './owner-statement.js';
 
 const NONCE_BYTES = 32;
+/** Nodes take one check-in in this many milliseconds. */
+const CHECK_IN_INTERVAL_MS = 60_000;
 
 /** Result of {@link checkIn}. */
 export interface CheckInResult {
@@ -27,7 +31,7 @@ export interface CheckInResult {
  * ```
  * @param federationId - optional if the device has joined only one
  * @throws InputError NOT_JOINED, NOT_ENROLLED; ClaimOpenError
- * @throws RefusedError such as OWNER_KEY_REPLACED; TooFewGuardiansError if fewer than q accept
+ * @throws RefusedError such as OWNER_KEY_REPLACED; TooFewGuardiansError if fewer than q accept. See `ClientError.isPending`
  */
 export async function checkIn(
   context: ClientContext,
@@ -66,5 +70,16 @@ export async function sendCheckIn(
     backupId,
     nonce,
   };
-  return submitOwnerStatement(context, own, signStatement<'check-in'>(fields, own.key));
+  const pending = findActs(await readState(context), { type: 'check-in', backupId }).map(({ statement }) => statement);
+  // An older one would prove only that she was alive then.
+  const recent = [...(own.stored.recentStatements ?? []), ...pending]
+    .map((text) => parseEnvelope(text))
+    .findLast(({ body }) => {
+      const age = fields.issuedAt - body.issuedAt;
+      return (
+        body.type === 'check-in' && body.signer.key === fields.signer.key && age >= 0 && age < CHECK_IN_INTERVAL_MS
+      );
+    });
+  const { text, body } = recent ?? signStatement<'check-in'>(fields, own.key);
+  return { at: body.issuedAt, outcomes: await sendAct(context, { statement: text }, own.federation) };
 }

@@ -1,15 +1,11 @@
 /** Deletes a backup. */
 import { cryptoReady, encodeBase64url } from '@wardkeep/crypto/internal';
-import {
-  parseEnvelopeOf,
-  signStatement,
-  type BackupId,
-  type FederationId,
-  deletionTakesEffectAt,
-} from '@wardkeep/protocol/internal';
+import { signStatement, type BackupId, type FederationId } from '@wardkeep/protocol/internal';
 import { askTime } from '../core/ask-time.js';
-import type { ClientContext, GuardianOutcome } from '../core/index.js';
-import { submitOwnerStatement, openOwnBackup, ownerStatementFields, changeBackup } from './owner-statement.js';
+import { InputError, readState, type ClientContext, type GuardianOutcome } from '../core/index.js';
+import { findActs } from './acts/pending-acts.js';
+import { sendAct } from './acts/send-act.js';
+import { openOwnBackup, ownerStatementFields } from './owner-statement.js';
 
 /** Result of {@link deleteBackup}. */
 export interface DeletionResult {
@@ -23,8 +19,8 @@ const NONCE_BYTES = 32;
 /**
  * Closes all versions of a backup to new claims after 7 days, or 30 days if it has an inheritance path. It erases nothing,
  * because a thief could call it too: guardians keep the versions until they have met the owner. See `requestErasure`.
- * Succeeds once q guardians accept. The device stores the date until a new version replaces the backup. If an earlier
- * attempt reached guardians unnoticed, its date applies, and the next check-up reports it.
+ * Succeeds once q guardians accept. The device stores the date until a new version replaces the backup. A repeated call
+ * resends a pending deletion. If that had reached guardians unnoticed, its date applies, and the next check-up reports it.
  *
  * @example
  * ```ts
@@ -33,7 +29,8 @@ const NONCE_BYTES = 32;
  * ```
  * @param federationId - optional if the device has joined only one
  * @throws InputError NOT_JOINED, NOT_ENROLLED
- * @throws RefusedError such as OWNER_KEY_REPLACED; TooFewGuardiansError if fewer than q accept
+ * @throws RefusedError such as OWNER_KEY_REPLACED; TooFewGuardiansError if fewer than q accept. With `isPending`, the backup
+ *   may yet be deleted, and only a renewal prevents that
  */
 export async function deleteBackup(
   context: ClientContext,
@@ -42,15 +39,19 @@ export async function deleteBackup(
 ): Promise<DeletionResult> {
   await cryptoReady();
   const own = await openOwnBackup(context, backupId, federationId);
-  const nonce = encodeBase64url(context.rng.bytes(NONCE_BYTES));
+  const [pending] = findActs(await readState(context), { type: 'deletion', backupId });
+  const outcomes = await sendAct(context, pending ?? { statement: await signDeletion(context, own) }, own.federation);
+  const { endsAt } = (await openOwnBackup(context, backupId, federationId)).stored;
+  if (endsAt === undefined) throw new InputError('STATE_BUSY', 'the backup was renewed while it was being deleted');
+  return { effectiveAt: endsAt, outcomes };
+}
+
+async function signDeletion(context: ClientContext, own: Awaited<ReturnType<typeof openOwnBackup>>): Promise<string> {
   const fields = {
     ...ownerStatementFields(own, await askTime(context, own.federation)),
     type: 'deletion' as const,
-    backupId,
-    nonce,
+    backupId: own.stored.backupId,
+    nonce: encodeBase64url(context.rng.bytes(NONCE_BYTES)),
   };
-  const { at, outcomes } = await submitOwnerStatement(context, own, signStatement<'deletion'>(fields, own.key));
-  const effectiveAt = deletionTakesEffectAt(at, parseEnvelopeOf(own.stored.manifest, 'manifest').body.header);
-  await changeBackup(context, own.stored, { endsAt: effectiveAt, identity: undefined, newIdentity: undefined });
-  return { effectiveAt, outcomes };
+  return signStatement<'deletion'>(fields, own.key).text;
 }

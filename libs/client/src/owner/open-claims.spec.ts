@@ -216,6 +216,6 @@ describe('when too few guardians confirm a veto', () => {
       expect.objectContaining({ type: 'veto-pending', claimId }),
     );
     await checkUp(device(down(1)));
-    expect([(await deviceOverview(device())).pendingVetoes, sentTypes()]).toEqual([[], ['veto']]);
+    expect([(await deviceOverview(device())).pendingActs, sentTypes()]).toEqual([[], ['veto']]);
   });
 });

@@ -83,14 +83,16 @@ describe.each(EPOCHS)('when an owner submits a statement about a backup in %s', 
       expect((await readState({ store })).backups[0]?.endsAt).toBeUndefined();
     });
 
-    it('is reused if repeated within a minute, and signed afresh after that', async () => {
+    it('is reused while it is pending, a check-in only within a minute', async () => {
       const begun = Date.now();
+      const unheard = drop(({ url }) => url.endsWith('/v1/statements') && !url.startsWith(first(1)[0]!.url));
       for (const after of [0, 59_999, 60_000]) {
         const now = () => begun + after;
-        await submit({ ...device(withClocks(federation, now)), clock: { ...systemClock, now } }, backupId);
+        const context = { ...device(unheard, withClocks(federation, now)), clock: { ...systemClock, now } };
+        await expect(submit(context, backupId)).rejects.toMatchObject({ isPending: true });
       }
       const carried = [...nodes.guardians.values()].flatMap((guardian) => guardian.carried);
-      expect([carried.length, new Set(carried).size]).toEqual([15, 2]);
+      expect([carried.length, new Set(carried).size]).toEqual([3, type === 'check-in' ? 2 : 1]);
     });
 
     it('is resent to guardians that fail temporarily', async () => {

@@ -1,6 +1,7 @@
 /** Signs a backup's standing policy again, so that a void or merely staged one does not have the highest number. */
 import { parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import { readState, RefusedError, TooFewGuardiansError, type ClientContext, type StoredBackup } from '../core/index.js';
+import { findActs } from './acts/pending-acts.js';
 import { amendPolicy } from './change-policy.js';
 import { isDeletedElsewhere } from './health/standing.js';
 import { fetchBackupReport, hasStagedPolicy, withNewest } from './enrolment/latest-version.js';
@@ -21,19 +22,24 @@ export const mayBeOutranked = (stored: StoredBackup): boolean =>
 
 /**
  * Signs the standing policy again if a dropped renewal or a former owner key has signed a higher number. The need follows
- * from the device state, so if guardians are unreachable or refuse, the next check-up tries again.
+ * from the device state, so if guardians are unreachable or refuse, the next check-up tries again. Once it is pending, only the
+ * owner resends it.
  */
 export async function reaffirmPolicy(
   context: ClientContext,
   backup: Pick<StoredBackup, 'federationId' | 'backupId'>,
 ): Promise<void> {
-  const { backups, enrolments } = await readState(context);
+  const state = await readState(context);
+  const { backups, enrolments } = state;
+  if (findActs(state, { type: 'policy', backupId: backup.backupId }).length > 0) return;
   if (!backups.some((each) => isSameBackup(each, backup) && mayBeOutranked(each))) return;
   const pending = enrolments.find((each) => isSameBackup(each, backup));
   if (pending && (pending.commit !== null || context.clock.now() < pending.startedAt + ABANDONED_AFTER_MS)) return;
   try {
     if (await isOutranked(context, backup, pending !== undefined))
-      await amendPolicy(context, backup, ({ paths }, plan) => ({ paths, plan: plan ?? undefined }));
+      await amendPolicy(context, backup, ({ paths }, plan) => ({ paths, plan: plan ?? undefined }), {
+        isRestatement: true,
+      });
   } catch (error) {
     if (!(error instanceof TooFewGuardiansError || error instanceof RefusedError)) throw error;
   }

@@ -1,9 +1,10 @@
 /** Asks the guardians to erase what the owner has deleted or replaced. */
 import { cryptoReady } from '@wardkeep/crypto/internal';
-import { signStatement, type BackupId, type FederationId } from '@wardkeep/protocol/internal';
+import { parseEnvelopeOf, signStatement, type BackupId, type FederationId } from '@wardkeep/protocol/internal';
 import { askTime } from '../core/ask-time.js';
-import { InputError, type ClientContext, type GuardianOutcome } from '../core/index.js';
-import { submitToQuorum } from '../core/submit.js';
+import { InputError, readState, type ClientContext, type GuardianOutcome } from '../core/index.js';
+import { findActs } from './acts/pending-acts.js';
+import { sendAct } from './acts/send-act.js';
 import { openOwnBackup, ownerStatementFields } from './owner-statement.js';
 
 /**
@@ -18,7 +19,8 @@ import { openOwnBackup, ownerStatementFields } from './owner-statement.js';
  * ```
  * @param federationId - optional if the device has joined only one
  * @throws InputError NOT_JOINED, NOT_ENROLLED; INPUT_INVALID if the backup was neither deleted nor renewed
- * @throws RefusedError such as NOT_ERASABLE or OWNER_KEY_REPLACED; TooFewGuardiansError if fewer than q accept
+ * @throws RefusedError such as NOT_ERASABLE or OWNER_KEY_REPLACED; TooFewGuardiansError if fewer than q accept. See
+ *   `ClientError.isPending`
  */
 export async function requestErasure(
   context: ClientContext,
@@ -31,6 +33,10 @@ export async function requestErasure(
   // Not what guardians call closed: if a thief has replaced her version, that would include it.
   const upToVersion = endsAt === undefined ? backupVersion - 1 : backupVersion;
   if (upToVersion === 0) throw new InputError('INPUT_INVALID', 'this backup has no earlier version: delete it first');
+  const pending = findActs(await readState(context), { type: 'erasure-request', backupId }).find(
+    ({ statement }) => parseEnvelopeOf(statement, 'erasure-request').body.upToVersion === upToVersion,
+  );
+  if (pending !== undefined) return { outcomes: await sendAct(context, pending, own.federation) };
   const fields = {
     ...ownerStatementFields(own, await askTime(context, own.federation)),
     type: 'erasure-request' as const,
@@ -38,5 +44,5 @@ export async function requestErasure(
     upToVersion,
   };
   const { text } = signStatement<'erasure-request'>(fields, own.key);
-  return { outcomes: await submitToQuorum(context, own.federation, { text }) };
+  return { outcomes: await sendAct(context, { statement: text }, own.federation) };
 }

@@ -12,21 +12,20 @@ import {
 } from '@wardkeep/protocol/internal';
 import { federationTime } from '../core/clock-correction.js';
 import {
-  changeState,
   ClientError,
   getFederationState,
   InputError,
-  openFederation,
   readState,
   RefusedError,
   type ClientContext,
   type DeviceState,
   type GuardianOutcome,
 } from '../core/index.js';
+import { isPendingError } from '../core/not-done.js';
 import { sendUnconfirmed } from '../core/send-unconfirmed.js';
-import { submitToQuorum } from '../core/submit.js';
+import { findActs } from './acts/pending-acts.js';
+import { sendAct } from './acts/send-act.js';
 import { getOwnerKey } from './owner-key.js';
-import { withStatement } from './owner-statement.js';
 
 /** Input to {@link veto}, as `checkUp` reports it. */
 export interface VetoInput {
@@ -59,7 +58,7 @@ export interface VetoOutcome extends GuardianOutcome {
  * ```
  * @returns each guardian's outcome; those that were offline get the veto by replication. With `isVoid`, the claim is not stopped
  * @throws InputError NOT_ENROLLED if this device is not the owner; INPUT_INVALID
- * @throws RefusedError such as OWNER_KEY_REPLACED; TooFewGuardiansError or FederationSplitError if the veto is pending
+ * @throws RefusedError such as OWNER_KEY_REPLACED; TooFewGuardiansError, FederationSplitError. See `ClientError.isPending`
  */
 export async function veto(context: ClientContext, input: VetoInput): Promise<readonly VetoOutcome[]> {
   await cryptoReady();
@@ -83,10 +82,6 @@ export async function veto(context: ClientContext, input: VetoInput): Promise<re
     ...{ epoch: getFederationState(state, federationId).highestEpoch, issuedAt: federationTime(context, stored) },
   };
   const { text } = earlier ?? signStatement<'veto'>({ ...fields, ...subject }, getOwnerKey(state, stored).key);
-  await changeState(context, (now) => ({
-    ...withStatement(now, stored, text),
-    pendingVetoes: [...new Set([...(now.pendingVetoes ?? []), text])],
-  }));
   return deliver(context, federationId, text);
 }
 
@@ -123,34 +118,39 @@ export function findWarnedClaim(warning: string): string | null {
   return statementIdField.safeParse(/[?&]claim=([\w-]+)/.exec(plain)?.[1] ?? plain).data ?? null;
 }
 
-/** The vetoes that the present keys of this device's backups have signed, oldest first for each backup. */
-export const storedVetoesOf = ({ backups }: DeviceState, federationId: FederationId): ParsedStatement<'veto'>[] =>
-  backups
+/** The vetoes that the present keys of this device's backups have signed, done or pending, oldest first for each backup. */
+export const storedVetoesOf = (state: DeviceState, federationId: FederationId): ParsedStatement<'veto'>[] =>
+  state.backups
     .filter((backup) => backup.federationId === federationId)
-    .flatMap(({ ownerKey, recentStatements = [] }) =>
-      recentStatements.filter((text) => {
+    .flatMap(({ backupId, ownerKey, recentStatements = [] }) => {
+      const pending = findActs(state, { type: 'veto', backupId }).map(({ statement }) => statement);
+      return [...new Set([...recentStatements, ...pending])].filter((text) => {
         const { body } = parseEnvelope(text);
         return body.type === 'veto' && body.signer.key === ownerKey;
-      }),
-    )
+      });
+    })
     .map((text) => parseEnvelopeOf(text, 'veto'));
 
-/** A veto that was sent, and that too few guardians have confirmed. The claim may go on. */
-export type PendingVeto = Pick<ParsedStatement<'veto'>['body'], 'federationId' | 'claimId' | 'backupId'>;
+/** A veto that q guardians have accepted. */
+export interface DoneVeto {
+  readonly claimId: string;
+  readonly backupId: string;
+  /** In milliseconds since 1970. */
+  readonly signedAt: number;
+}
 
-export const pendingVetoesOf = ({ pendingVetoes = [] }: DeviceState): PendingVeto[] =>
-  pendingVetoes.map((text) => {
-    const { federationId, claimId, backupId } = parseEnvelopeOf(text, 'veto').body;
-    return { federationId, claimId, backupId };
-  });
+export const doneVetoesOf = (state: DeviceState): DoneVeto[] =>
+  state.federations
+    .flatMap(({ federationId }) => storedVetoesOf(state, federationId))
+    .filter(({ id }) => findActs(state, { actId: id }).length === 0)
+    .map(({ body: { claimId, backupId, issuedAt } }) => ({ claimId, backupId, signedAt: issuedAt }));
 
 /** Sends the pending vetoes once more. Those that fail again stay pending, which is how the failure is reported. */
 export async function resendPendingVetoes(context: ClientContext, federationId?: FederationId): Promise<void> {
-  const { pendingVetoes = [] } = await readState(context);
-  const vetoes = pendingVetoes.map((text) => parseEnvelopeOf(text, 'veto'));
+  const pending = findActs(await readState(context), { type: 'veto', ...(federationId && { federationId }) });
   await resendVetoes(
     context,
-    vetoes.filter(({ body }) => body.federationId === (federationId ?? body.federationId)),
+    pending.map(({ statement }) => parseEnvelopeOf(statement, 'veto')),
   );
 }
 
@@ -167,18 +167,10 @@ export async function resendVetoes(context: ClientContext, vetoes: readonly Pars
 }
 
 async function deliver(context: ClientContext, federationId: FederationId, text: string) {
-  const settle = () =>
-    changeState(context, (state) => {
-      const left = state.pendingVetoes?.filter((each) => each !== text) ?? [];
-      return { ...state, pendingVetoes: left.length === 0 ? undefined : left };
-    });
   try {
-    const outcomes = await submitToQuorum(context, await openFederation(context, federationId), { text });
-    await settle();
-    return outcomes;
+    return await sendAct(context, { statement: text });
   } catch (error) {
-    if (error instanceof RefusedError) await settle();
-    else if (error instanceof ClientError) await sendUnconfirmed(context, federationId, [text]);
+    if (isPendingError(error) && !(error instanceof RefusedError)) await sendUnconfirmed(context, federationId, [text]);
     throw error;
   }
 }

@@ -11,14 +11,14 @@ import {
 import { openFederation, readState, type ClientContext, type DeviceState } from '../core/index.js';
 import { checkUp } from '../check-up/check-up.js';
 import { exposuresOf } from '../owner/answers.js';
-import { pendingVetoesOf } from '../owner/veto.js';
+import { pendingActsOf } from '../owner/acts/pending-acts.js';
 import { mailOf } from '../owner/confirm-mail.js';
 import { refreshFederation } from '../core/refresh-federation.js';
 import { addSummaries } from './add-summaries.js';
 import { isGone, withWallet } from './gone-notices.js';
 import { findWalletBackup, isUpToDate } from './held-wallet.js';
 import { inTurn } from './in-turn.js';
-import { byUrgency, checkUpNotices, type WalletNotice } from './notices.js';
+import { byUrgency, checkUpNotices, pendingNotice, type WalletNotice } from './notices.js';
 import { codeOf, finishPending, finishRestores, type Exclusively } from './pending-work.js';
 import { hasPhrase } from './update-wallet.js';
 
@@ -133,7 +133,7 @@ async function storedNotices(
   });
   const exposed = new Map(exposuresOf(state).map(({ backupId, federationId }) => [backupId, federationId]));
   for (const [backupId, federationId] of exposed) notices.push({ type: 'released', federationId, backupId });
-  for (const pending of pendingVetoesOf(state)) notices.push({ type: 'veto-pending', ...pending });
+  notices.push(...pendingActsOf(state).map(pendingNotice));
   for (const backup of state.backups.filter(({ endsAt }) => endsAt === undefined)) {
     const { federationId, backupId } = backup;
     if (!gone.includes(backupId) && (await mailOf(state, backup)) === null)

@@ -8,6 +8,7 @@ import {
 } from '@wardkeep/protocol/internal';
 import { claimOverview } from '../device/views.js';
 import type { DeviceState, StoredBackup } from '../core/index.js';
+import { findActs, type ActType, type PendingAct } from '../owner/acts/pending-acts.js';
 import { lacksMailSender, type BackupHealth, type CheckUpResult } from '../owner/health/result.js';
 import { liveClaims } from '../check-up/seen-claims.js';
 
@@ -74,6 +75,18 @@ type FederationNotice =
   | { type: 'clock-wrong'; aheadMs: number }
   /** The guardians are closing their federation, so she needs a backup elsewhere. */
   | { type: 'winding-down' }
+  /** She has sent another signed act, which too few guardians have confirmed. It may take effect. When she asks, call `resendAct`. */
+  | {
+      type: 'act-pending';
+      /** Identifies the act. */
+      actId: string;
+      /** What it does. */
+      act: Exclude<ActType, 'veto'>;
+      /** Null if a claimant or an heir has signed it. */
+      backupId: BackupId | null;
+      /** When it was signed. */
+      signedAt: number;
+    }
   /** Continue with `restoreWallet`, or end it with `withdrawClaim` or `dropClaim`. */
   | { type: 'restore-unfinished'; claimId: string };
 
@@ -98,6 +111,7 @@ const URGENCY: Readonly<Record<WalletNotice['type'], number>> = {
     deleted: 4,
     replaced: 5,
     forgotten: 5,
+    'act-pending': 5,
     'choose-conditions': 5,
     'heirs-blocked': 5,
     'restore-unfinished': 6,
@@ -107,6 +121,18 @@ const URGENCY: Readonly<Record<WalletNotice['type'], number>> = {
 };
 
 export const byUrgency = (a: WalletNotice, b: WalletNotice): number => URGENCY[a.type] - URGENCY[b.type];
+
+export function pendingNotice({
+  type: act,
+  actId,
+  federationId,
+  backupId,
+  claimId,
+  signedAt,
+}: PendingAct): WalletNotice {
+  if (act !== 'veto') return { type: 'act-pending', federationId, actId, act, backupId, signedAt };
+  return { type: 'veto-pending', federationId, backupId: backupIdField.parse(backupId), claimId: claimId ?? '' };
+}
 
 /** The notices that follow from one federation's check-up. */
 export function checkUpNotices(
@@ -140,6 +166,11 @@ export function checkUpNotices(
       result.backups
         .filter(({ backupId }) => backupId === stored.backupId)
         .flatMap((health) => healthNotices(health, stored, result.isHeard))
+        // Her own deletion may be spreading.
+        .filter(
+          ({ type }) =>
+            type !== 'deleted' || findActs(state, { type: 'deletion', backupId: stored.backupId }).length === 0,
+        )
         .map((notice) => ({ ...notice, ...about(stored.backupId) })),
     ),
   ];

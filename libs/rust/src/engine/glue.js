@@ -15,6 +15,7 @@ const describe = (error) => ({
   code: hasCode(error) ? error.code : 'CALL_FAILED',
   message: String(error?.message ?? error),
   guessesLeft: error?.guessesLeft,
+  isPending: error?.isPending,
   causes: causesOf(error),
 });
 

@@ -10,6 +10,7 @@ import {
   type JoinedFederation,
   type StoredBackup,
 } from '../../core/index.js';
+import { findActs, withoutActs } from '../../owner/acts/pending-acts.js';
 import { recoveredNames } from '../../owner/life-events/stored-identity.js';
 import { isUnconfirmed } from '../claim/erased-secrets.js';
 
@@ -55,7 +56,8 @@ export async function storeTakeOver(
     !isUnconfirmed(state, key, backupId)
       ? state
       : {
-          ...state,
+          // Nothing that the replaced key has signed can be sent any more.
+          ...withoutActs(state, findActs(state, { backupId })),
           claims: erase(state).claims.map((claim) => ({
             ...claim,
             takeOvers: claim.takeOvers.map((each) =>

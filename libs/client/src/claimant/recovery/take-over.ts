@@ -46,8 +46,8 @@ import { commitRenewal, type NewVersionRequest } from '../../owner/changes/commi
  * The ownership of a backup after its recovery.
  * - `rotated`: it has a new owner key, and new shards and keys, because one device has seen all the old ones.
  * - `installed`: it has a new owner key, and the old device has lost its rights.
- * - `unchanged`: no take-over was requested, or it failed with `error`. Recovering again retries it. If guardians
- *   accepted it all the same, the next `claimStatus` or `checkUp` stores the backup.
+ * - `unchanged`: no take-over was requested, or it failed with `error`. Recovering again retries it. If the error
+ *   `isPending`, guardians may have accepted it all the same, and the next `claimStatus` or `checkUp` stores the backup.
  */
 export interface Ownership {
   readonly status: 'rotated' | 'installed' | 'unchanged';

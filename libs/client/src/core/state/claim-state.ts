@@ -102,8 +102,6 @@ export const claimState = z.strictObject({
   evidenceLists: z.array(evidenceListState),
   /** Missing in claims that were stored without a copy of their details. */
   sent: sentState.optional(),
-  /** Stored before it is sent, so that retries send the same statement. */
-  withdrawal: envelopeTextField.optional(),
   /** The last status that guardians reported; missing before the first query. */
   status: z.enum(CLAIM_STATUSES).optional(),
 });

@@ -41,7 +41,7 @@ describe('when a device state is stored', () => {
     { contents: { identity: 'AAAAAAAAAAA' } },
     { bundlePlanKey: secret, stagedPolicies: [{ number: 2, issuedAt: 5 }] },
   ])(
-    'writes version 4 for a backup with %j, reads it back, and keeps a release to heirs of version 3',
+    'writes version 5 for a backup with %j, reads it back, and keeps a release to heirs of version 3',
     async (members) => {
       const { ownerKey } = samples.manifest.body.header;
       const texts = { manifest: samples.manifest.text, epochPart: samples.manifest.text, policy: samples.policy.text };
@@ -57,7 +57,7 @@ describe('when a device state is stored', () => {
         ...members,
       };
       const text = encodeDeviceState({ ...full, backups: [backup] });
-      expect(JSON.parse(text).version).toBe(4);
+      expect(JSON.parse(text).version).toBe(5);
       expect((await parseDeviceState(text)).backups).toEqual([backup]);
 
       const stored = JSON.parse(text);
@@ -68,6 +68,45 @@ describe('when a device state is stored', () => {
       });
     },
   );
+
+  it('turns the unconfirmed vetoes and withdrawals of version 4 into pending acts', async () => {
+    const [done, pending, withdrawal] = [samples.commit.text, samples.veto.text, samples.withdraw.text];
+    const { backupId } = samples.policy.body;
+    const texts = { manifest: samples.manifest.text, epochPart: samples.manifest.text, policy: samples.policy.text };
+    const { ownerKey } = samples.manifest.body.header;
+    const backup = {
+      federationId,
+      backupId,
+      backupVersion: 1,
+      ownerKey,
+      label: '',
+      ...texts,
+      receipts: [],
+      committedAt: 4,
+    };
+    const lists = { parcels: [], attempts: [], takeOvers: [], documents: [], evidenceLists: [] };
+    const claim = {
+      federationId,
+      claimId: samples.claim.id,
+      claim: samples.claim.text,
+      keys: null,
+      openedAt: 5,
+      ...lists,
+    };
+    const fourth = {
+      ...EMPTY_STATE,
+      version: 4,
+      backups: [{ ...backup, recentStatements: [done, pending] }],
+      claims: [{ ...claim, withdrawal }],
+      pendingVetoes: [pending],
+    };
+    expect(await parseDeviceState(JSON.stringify(fourth))).toEqual({
+      ...EMPTY_STATE,
+      backups: [{ ...backup, recentStatements: [done] }],
+      claims: [claim],
+      pendingActs: [{ statement: pending }, { statement: withdrawal }],
+    });
+  });
 
   it('hides secrets from JSON.stringify, but includes them in the encoded state', () => {
     expect(JSON.stringify(full)).not.toContain(secretText);
@@ -86,7 +125,7 @@ describe('when a device state is stored', () => {
     ['version 0', JSON.stringify({ ...EMPTY_STATE, version: 0 }), 'STATE_MALFORMED'],
     ['an unknown member', JSON.stringify({ ...EMPTY_STATE, version: 3, more: 1 }), 'STATE_MALFORMED'],
     ['an unknown member in version 2', JSON.stringify({ ...EMPTY_STATE, version: 2, more: 1 }), 'STATE_MALFORMED'],
-    ['a later version', JSON.stringify({ version: 5 }), 'STATE_UNSUPPORTED'],
+    ['a later version', JSON.stringify({ version: 6 }), 'STATE_UNSUPPORTED'],
   ])('throws for %s', async (_name, text, code) => {
     await expect(parseDeviceState(text)).rejects.toThrowCode(code, 'InputError');
   });
@@ -118,7 +157,7 @@ describe('when a state is changed', () => {
   });
 
   it('leaves a state of a later version as it is, even for an import that replaces', async () => {
-    const later = JSON.stringify({ version: 5 });
+    const later = JSON.stringify({ version: 6 });
     const store = memoryStore(later);
     const exported = await exportPlainState({ store: memoryStore(encodeDeviceState(full)) });
     await expect(importState({ store }, exported, { replace: true })).rejects.toThrowCode('STATE_UNSUPPORTED');

@@ -10,16 +10,18 @@ import {
 import { EARLY_FORMAT_GUIDE, isEarlyDeviceState } from '@wardkeep/protocol/internal/early-format';
 import * as z from 'zod';
 import { InputError } from '../errors.js';
+import { actState } from './act-state.js';
 import { exposureState } from './answers-state.js';
 import { claimState, joinState } from './claim-state.js';
 import { backupState, enrolmentState, ownerState } from './enrolment-state.js';
 import { migrateToVersion3 } from './migrate-to-version-3.js';
 import { migrateToVersion4 } from './migrate-to-version-4.js';
+import { migrateToVersion5 } from './migrate-to-version-5.js';
 import { parseStored } from './parse-stored.js';
 import { secretField } from './secret-field.js';
 
 /** Version of the stored format. A reader refuses a higher one, so it never overwrites what it does not understand. */
-const STATE_VERSION = 4;
+const STATE_VERSION = 5;
 
 const federationState = z.strictObject({
   federationId: federationIdField,
@@ -59,8 +61,8 @@ const deviceState = z.strictObject({
   claims: z.array(claimState),
   joins: z.array(joinState),
   mails: z.array(mailState),
-  /** The vetoes that q guardians have neither confirmed nor refused. */
-  pendingVetoes: z.array(envelopeTextField).optional(),
+  /** The signed acts that are neither done nor proven not done, oldest first. */
+  pendingActs: z.array(actState).optional(),
   /** Recoveries that are hers although `claims` lacks them: another device's, or dropped from this one. */
   ownClaims: z.array(statementIdField).optional(),
   exposures: z.array(exposureState).optional(),
@@ -102,7 +104,9 @@ export async function parseDeviceState(text: string): Promise<DeviceState> {
     throw new InputError('STATE_EARLY_FORMAT', `device state is in the early format: ${todo}`);
   }
   if (version === STATE_VERSION) return parseStored(deviceState, members);
-  return parseStored(deviceState, migrateToVersion4(version === 3 ? members : await migrateToVersion3(members)));
+  const fourth =
+    version === 4 ? members : migrateToVersion4(version === 3 ? members : await migrateToVersion3(members));
+  return parseStored(deviceState, migrateToVersion5(fourth));
 }
 
 /** Serialises a state. The text contains private keys and belongs only in a `DeviceStore`. */

@@ -79,7 +79,7 @@ export const backupState = z.strictObject({
   formerContentKey: secretField(32).optional(),
   /** Between a recovery and the renewal: the plan key in the version's bundle, which is still the former owner key's. */
   bundlePlanKey: secretField(32).optional(),
-  /** The owner's recent vetoes, check-ins and deletions, oldest first, so that a retry sends the same text. */
+  /** The owner's recent vetoes, check-ins and deletions that are done, oldest first. */
   recentStatements: z.array(envelopeTextField).optional(),
   /** The policies of renewals that were never committed, until a higher one stands. */
   stagedPolicies: z.array(z.strictObject({ number: z.int().min(1), issuedAt: timestampField })).optional(),

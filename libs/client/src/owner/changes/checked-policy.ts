@@ -2,6 +2,7 @@
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import { parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import { readState, type ClientContext, type GuardianOutcome } from '../../core/index.js';
+import { withPendingPolicy } from '../acts/pending-acts.js';
 import { amendPolicy, type PolicyChange } from '../change-policy.js';
 import { requireChosen } from '../health/open-choice.js';
 import { requireStillOwn } from '../health/standing.js';
@@ -14,7 +15,8 @@ import { consentTo, needsConsent, notConfirmed, previewOf, type Consent } from '
 import type { ChangePreview } from './difference.js';
 
 /**
- * Compares a change with the newest policy, even if another device of the owner signed it. Changes nothing.
+ * Compares a change with the newest policy, even if another device of the owner signed it, or it is still pending. Changes
+ * nothing.
  *
  * @example
  * ```ts
@@ -28,11 +30,12 @@ export async function previewPolicyChange(context: ClientContext, change: Policy
   const { federation, stored, owner } = await openOwnBackup(context, backupId, change.federationId);
   const report = await fetchBackupReport(context, federation, owner, stored);
   requireStillOwn(report.standing, stored);
-  const newest = withNewest(stored, report.latest);
+  const state = await readState(context);
+  const newest = withPendingPolicy(state, withNewest(stored, report.latest));
   requireChosen(report, newest, federation.config.size);
   const { body } = parseEnvelopeOf(newest.policy, 'policy');
   const differences = comparePolicies(body, await readPlan(newest, owner), change, federation);
-  const ends = findRenewalAtStake(await readState(context), backupId)?.manifest ?? null;
+  const ends = findRenewalAtStake(state, backupId)?.manifest ?? null;
   return previewOf(
     ends === null ? differences : [{ change: 'dropped', subject: 'renewal' }, ...differences],
     consentTo(context, { replaces: body, ends, paths, plan }),
@@ -59,10 +62,13 @@ export async function changePolicyChecked(
   const { federation } = await openOwnBackup(context, change.backupId, change.federationId);
   const { consent, paths, plan } = change;
   const ends = findRenewalAtStake(await readState(context), change.backupId)?.manifest ?? null;
-  return amendPolicy(context, change, (newest, oldPlan) => {
+  return amendPolicy(context, change, (newest, oldPlan, isPending) => {
+    const differences = () => comparePolicies(newest, oldPlan, change, federation);
+    // She agreed to it when it was first sent.
+    if (isPending && differences().length === 0) return change;
     const isAgreed =
       consent === undefined
-        ? ends === null && !needsConsent(comparePolicies(newest, oldPlan, change, federation))
+        ? ends === null && !needsConsent(differences())
         : consent === consentTo(context, { replaces: newest, ends, paths, plan });
     if (!isAgreed) throw notConfirmed();
     return change;

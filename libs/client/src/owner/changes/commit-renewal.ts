@@ -2,6 +2,7 @@
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import { parseEnvelopeOf, withOwnerContact, type BackupId, type Plan } from '@wardkeep/protocol/internal';
 import { InputError, openFederation, readState, type ClientContext, type StoredBackup } from '../../core/index.js';
+import { withPendingPolicy } from '../acts/pending-acts.js';
 import { requireChosen } from '../health/open-choice.js';
 import { requireNotTakenOver } from '../health/standing.js';
 import { enrolVersion, type EnrolRequest } from '../enrol.js';
@@ -45,7 +46,7 @@ export async function commitRenewal(
   const report = known && key && source === 'newest' ? await fetchBackupReport(context, federation, key, known) : null;
   if (report !== null) requireNotTakenOver(report.standing);
   const latest = report?.latest ?? null;
-  const newest = known && withNewest(known, latest);
+  const newest = known && withPendingPolicy(state, withNewest(known, latest));
   if (report && newest) requireChosen(report, newest, federation.config.size);
   const kept = newest === undefined ? {} : await inheritedSettings(newest, key, request);
   const filled = { ...request, ...kept, label: request.label ?? known?.label };

@@ -2,6 +2,7 @@
 import { cryptoReady, fromUtf8, type SigningKey } from '@wardkeep/crypto/internal';
 import { DEFAULT_INHERITANCE, parseEnvelopeOf, requireWholeName } from '@wardkeep/protocol/internal';
 import { readState, RefusedError, TooFewGuardiansError, type ClientContext } from '../../core/index.js';
+import { findActs, withPendingPolicy } from '../acts/pending-acts.js';
 import { requireChosen } from '../health/open-choice.js';
 import { isDeletedElsewhere, requireNotTakenOver } from '../health/standing.js';
 import { fetchBackupReport, withNewest } from '../enrolment/latest-version.js';
@@ -87,10 +88,11 @@ async function prepareRenewal(context: ClientContext, asked: RenewRequest) {
   const report = await fetchBackupReport(context, federation, owner, stored);
   const { latest, standing } = report;
   requireNotTakenOver(standing);
-  const newest = withNewest(stored, latest);
-  requireChosen(report, newest, federation.config.size);
   const state = await readState(context);
-  const isDeleted = isDeletedElsewhere(standing, stored);
+  const newest = withPendingPolicy(state, withNewest(stored, latest));
+  requireChosen(report, newest, federation.config.size);
+  const isDeleted =
+    isDeletedElsewhere(standing, stored) && findActs(state, { type: 'deletion', backupId }).length === 0;
   // Whoever deleted it may have changed its conditions too, and she must see that before she brings them back.
   const known = isDeleted ? stored : newest;
   const old = {

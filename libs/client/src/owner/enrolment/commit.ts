@@ -12,6 +12,7 @@ import {
   type Outcome,
   rejectionsWith,
 } from '../../core/index.js';
+import { asPending, isProvenNotDone } from '../../core/not-done.js';
 import { weighKeyRefusals } from './refused-key.js';
 import { stageAgain } from './stage.js';
 import { hasFreshReceipts, parseEnvelopeOf } from '@wardkeep/protocol/internal';
@@ -55,7 +56,9 @@ export async function commit(
   if (!committed.enough) {
     const { ok, outcomes } = committed;
     const missed = { step: 'commit', need, got: ok.length };
-    throw weighKeyRefusals(quorumError('commit', need, outcomes), missed, outcomes, federation.config.size);
+    const { size } = federation.config;
+    const error = weighKeyRefusals(quorumError('commit', need, outcomes), missed, outcomes, size);
+    throw isProvenNotDone(outcomes, size) ? error : asPending(error);
   }
   const lost = lacking.filter((index) => committed.ok.every((each) => each.index !== index));
   return { outcomes: committed.outcomes, lost };

@@ -41,6 +41,7 @@ import {
   type JoinedFederation,
   membershipForSealing,
 } from '../../core/index.js';
+import { withPendingPolicy } from '../acts/pending-acts.js';
 import { canonicalPhrase } from '../../secrets/secret-phrase.js';
 import { contentsOf } from '../changes/contents.js';
 import type { NamedSecrets, SecretToEnrol, VaultShareConflict } from '../inspect-vault-shares.js';
@@ -111,7 +112,8 @@ export function nextNumbers(
   federation: JoinedFederation,
   backupId: BackupId,
 ): VersionNumbers | null {
-  const known: readonly (StoredBackup | StoredEnrolment)[] = [...state.backups, ...state.enrolments].filter(
+  const backups = state.backups.map((backup) => withPendingPolicy(state, backup));
+  const known: readonly (StoredBackup | StoredEnrolment)[] = [...backups, ...state.enrolments].filter(
     (entry) => entry.federationId === federation.federationId && entry.backupId === backupId,
   );
   const [one] = known;

@@ -26,6 +26,7 @@ import {
   type StoredEnrolment,
   type JoinedFederation,
 } from '../../core/index.js';
+import { findActs, withoutRenewedActs, withPendingPolicy } from '../acts/pending-acts.js';
 import { getOwnerKey } from '../owner-key.js';
 import { isSameBackup } from '../same-backup.js';
 import { policyNumberOf, withStagedPolicies, latestPolicyOf } from './staged-policies.js';
@@ -33,11 +34,13 @@ import { policyNumberOf, withStagedPolicies, latestPolicyOf } from './staged-pol
 /** A reason not to finish a renewal: a later policy has ended it, or it could undo its backup's deletion. */
 export type RenewalObstacle = 'outdated' | 'deleted';
 
-export function findObstacle({ backups }: DeviceState, pending: StoredEnrolment): RenewalObstacle | null {
-  const replaced = backups.find((backup) => isSameBackup(backup, pending));
+export function findObstacle(state: DeviceState, pending: StoredEnrolment): RenewalObstacle | null {
+  const replaced = state.backups.find((backup) => isSameBackup(backup, pending));
   if (replaced === undefined) return null;
-  if (pending.commit === null && policyNumberOf(replaced) >= policyNumberOf(pending)) return 'outdated';
-  return replaced.endsAt === undefined ? null : 'deleted';
+  if (pending.commit === null && policyNumberOf(withPendingPolicy(state, replaced)) >= policyNumberOf(pending))
+    return 'outdated';
+  const mayBeDeleted = findActs(state, { type: 'deletion', backupId: pending.backupId }).length > 0;
+  return replaced.endsAt !== undefined || mayBeDeleted ? 'deleted' : null;
 }
 
 /** The pending renewal that a new policy for this backup would end. */
@@ -124,8 +127,9 @@ export async function saveBackup(context: ClientContext, entry: StoredEnrolment,
   const committedAt = federationTime(context, entry);
   const { parcels, policyParcels, payload, commit, startedAt, isWaiting, ...version } = entry;
   const backup = { ...version, committedAt, ...(endsAt !== undefined && { endsAt }) };
+  const signedAt = parseEnvelope(commit ?? entry.manifest).body.issuedAt;
   await changeState(context, (state) => ({
-    ...state,
+    ...withoutRenewedActs(state, entry, signedAt),
     backups: withEntry(
       state.backups,
       { ...backup, ...carriedOver(state, entry), policy: latestPolicyOf(state, entry) },

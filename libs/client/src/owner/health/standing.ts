@@ -26,7 +26,7 @@ export type Standing =
   | { readonly status: 'taken-over'; readonly reporter: number };
 
 /** The version may be a later one than the device knows. */
-function deletionIn({ health, response }: StandingReport, backupId: string): Deletion | undefined {
+export function deletionIn({ health, response }: StandingReport, backupId: string): Deletion | undefined {
   return response.deleted?.flatMap(({ manifestId, from }) =>
     health.backups
       .filter((each) => each.backupId === backupId && each.manifestId === manifestId)

@@ -1,0 +1,37 @@
+import { describe, expect, it } from '@jest/globals';
+import type { CheckUpResult } from '../owner/health/result.js';
+import { stoppedClaims } from './stopped-claims.js';
+
+const claimId = 'A'.repeat(43);
+const VETO = { claimId, backupId: 'seed', signedAt: 0 };
+const DAY = 86_400_000;
+
+function isStopped(statuses: readonly string[], { vetoes = [VETO], now = DAY, health = {} } = {}): boolean {
+  const reports = new Map(statuses.map((status, at) => [at + 1, { status, approvals: 3, releasableAt: null }]));
+  const found = {
+    claims: [{ claimId, backupId: 'seed', kind: 'recovery', reports }],
+    backups: [{ backupId: 'seed', ...health }],
+  };
+  return stoppedClaims(found as unknown as CheckUpResult, vetoes, { approvalThreshold: 3 }, now).length === 1;
+}
+
+describe('when this device has vetoed a claim', () => {
+  it.each([
+    [['vetoed', 'vetoed', 'vetoed'], true],
+    [['vetoed', 'vetoed', 'vetoed', 'waiting'], true],
+    [['released', 'released', 'released', 'vetoed'], true],
+    [['vetoed', 'vetoed', 'waiting', 'waiting'], false],
+    [['vetoed', 'vetoed'], false],
+    [['rejected', 'rejected', 'rejected'], false],
+  ])('calls it stopped if guardians report %j: %s', (statuses, expected) => {
+    expect(isStopped(statuses)).toBe(expected);
+  });
+
+  it.each([
+    ['for a veto that it has not made', { vetoes: [] }],
+    ['after a week', { now: 7 * DAY }],
+    ['if its key is reported stolen', { health: { overriddenFrom: 5 } }],
+  ])('confirms nothing %s', (_name, circumstances) => {
+    expect(isStopped(['released', 'released', 'released'], circumstances)).toBe(false);
+  });
+});
