@@ -9,7 +9,7 @@ import { addPolicyCommands } from './backups/policy.command.js';
 import { addCaseCommands } from './cases/case.command.js';
 import { addPracticeCommands } from './cases/practice.command.js';
 import { addClaimCommands } from './claims/claim.command.js';
-import { adviceOn } from './command/advice.js';
+import { PENDING_ADVICE, adviceOn } from './command/advice.js';
 import { CliError, NodeStartError } from './command/cli-error.js';
 import { type Session, encodeOutcome, type CommandOutcome } from './command/define-command.js';
 import { EXIT, EXIT_HELP, type ExitCode } from './command/exit-codes.js';
@@ -107,7 +107,8 @@ function fail(error: unknown, terminal: Terminal, isJson: boolean): ExitCode {
   const { exitCode, code, message, extras } = failureOf(error);
   if (isJson) terminal.out(`${JSON.stringify({ ok: false, code, message, ...extras })}\n`);
   else if (!(error instanceof CliError && error.cause instanceof CommanderError)) {
-    terminal.err(joinLines([`wardkeep: ${message}`, ...adviceOn(code, extras, includesAdvice(error))]));
+    const pending = extras.isPending === true ? [PENDING_ADVICE] : [];
+    terminal.err(joinLines([`wardkeep: ${message}`, ...pending, ...adviceOn(code, extras, includesAdvice(error))]));
   }
   return exitCode;
 }

@@ -107,7 +107,7 @@ describe('when a check-up finds that guardians have changed', () => {
     ['a release', { claims: [claim('released')] }, false],
     ['a claim on another item', { claims: [{ ...claim('vetoed'), otherItem: claim('waiting') }] }, false],
     ['a release of another item', { exposures: [{ backupId: 'd', kind: null }] }, false],
-    ['a pending veto', { pendingVetoes: [{ claimId: 'c' }] }, false],
+    ['a pending veto', { pendingActs: [{ type: 'veto', claimId: 'c' }] }, false],
     ['a death notice', { deaths: [{ backupId: 'b', heardAt: 0, answerBy: 1, isAnswered: false }] }, false],
     ['no word about claims', { claimsKnown: false }, false],
     ['a deletion', { backups: [{ ...HELD, deletedFrom: 1 }] }, false],

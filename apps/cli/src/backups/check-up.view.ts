@@ -1,10 +1,11 @@
-import { type CheckUpResult, type Exposure, isInOtherEpoch, type PendingVeto } from '@wardkeep/client/internal';
+import { type CheckUpResult, type Exposure, isInOtherEpoch, type PendingAct } from '@wardkeep/client/internal';
 import { isClosedStatus, verificationWords } from '@wardkeep/protocol/internal';
 import { CliError } from '../command/cli-error.js';
 import { formatTime } from '../terminal/time.js';
 import { shownLabel } from './choose-backup.js';
 import { closedLines } from './closed.view.js';
 import { overrideLines } from './overridden.view.js';
+import { pendingActLines } from './pending-acts.view.js';
 import { postQuantumAdvice, postQuantumLines } from './post-quantum.view.js';
 import { type ReleaseDates, whenOf } from './release-date.view.js';
 import { shortageLines } from './shortage.view.js';
@@ -26,7 +27,7 @@ export function checkUpLines(
     backups,
     claims,
     exposures = [],
-    pendingVetoes = [],
+    pendingActs = [],
     otherBackups = [],
     deaths,
     moved,
@@ -34,7 +35,7 @@ export function checkUpLines(
     claimsKnown,
     clockAheadMs,
     guardians,
-  }: CheckUpView & { readonly exposures?: readonly Exposure[]; readonly pendingVetoes?: readonly PendingVeto[] },
+  }: CheckUpView & { readonly exposures?: readonly Exposure[]; readonly pendingActs?: readonly PendingAct[] },
   willIds: readonly string[] = [],
   opened: readonly { readonly claimId: string }[] = [],
 ): string[] {
@@ -58,10 +59,8 @@ export function checkUpLines(
       '  If that was not you, move your funds and call your guardians. Renewing the backup does not take the secret back.',
       `  Afterwards: wardkeep answer moved --backup=${backupId}. If it was you: wardkeep answer mine --backup=${backupId}`,
     ]),
-    ...[...new Set(pendingVetoes.map(({ claimId }) => claimId))].map(
-      (id) => `VETO NOT CONFIRMED: claim ${id} may go on. Each check-up sends the veto again. Call your guardians.`,
-    ),
-    ...(claims.length + exposures.length + pendingVetoes.length === 0 && claimsKnown
+    ...pendingActLines(pendingActs),
+    ...(claims.length + exposures.length === 0 && claimsKnown && pendingActs.every(({ type }) => type !== 'veto')
       ? [calm(noClaimsLine(backups))]
       : []),
     ...(claimsKnown ? [] : ['UNKNOWN whether there are claims.']),

@@ -9,7 +9,8 @@ import {
   finishEnrolments,
   haveOtherKeys,
   isInOtherEpoch,
-  pendingVetoesOf,
+  isPendingError,
+  pendingActsOf,
   readState,
   refreshFederation,
   TooFewGuardiansError,
@@ -30,6 +31,7 @@ import { unwarnedLines } from '../notifications/mail.command.js';
 import { addAnswerCommand } from './answer.command.js';
 import { askingAboutClaims } from './open-claims.js';
 import { addEraseCommand } from './erase.command.js';
+import { addPendingCommand } from './pending.command.js';
 import { addRehearseCommand } from './rehearse.command.js';
 import { findShortageError } from './shortage.view.js';
 import { addTestPhraseCommand } from './test-phrase.command.js';
@@ -60,11 +62,11 @@ export function addOwnBackupCommands(program: Command, session: Session): void {
           state: await readState(context),
         };
       });
-      const [exposures, pendingVetoes] = [exposuresOf(state), pendingVetoesOf(state)];
+      const [exposures, pendingActs] = [exposuresOf(state), pendingActsOf(state)];
       const view = {
         ...checkUpView(found),
         ...(exposures.length > 0 && { exposures }),
-        ...(pendingVetoes.length > 0 && { pendingVetoes }),
+        ...(pendingActs.length > 0 && { pendingActs }),
         ...(enrolments.length > 0 && { enrolments }),
         ...(unrestored.length > 0 && { unrestored }),
       };
@@ -121,7 +123,7 @@ export function addOwnBackupCommands(program: Command, session: Session): void {
     async run(call) {
       const { state, backup } = call.options;
       const warnIfUnconfirmed = (error: unknown): never => {
-        if (error instanceof TooFewGuardiansError || error instanceof FederationSplitError)
+        if (error instanceof TooFewGuardiansError || error instanceof FederationSplitError || isPendingError(error))
           call.terminal.err(`${UNCONFIRMED_VETO}\n`);
         throw error;
       };
@@ -135,6 +137,10 @@ export function addOwnBackupCommands(program: Command, session: Session): void {
             : [`Vetoed: the claim “${verificationWords(id).join(' ')}” cannot open the backups in this folder.`];
           return { claimId: id, backupIds: [], guardians: outcomes, text: lines };
         };
+        // The check-up delivers these, and then shows their claims as ended.
+        const unconfirmed = pendingActsOf(await readState(context)).flatMap(({ type, claimId }) =>
+          type === 'veto' ? (claimId ?? []) : [],
+        );
         const found = await checkUp(context).catch((error: unknown) => {
           if (warned === null || !(error instanceof FederationSplitError)) throw error;
           return warned;
@@ -150,7 +156,7 @@ export function addOwnBackupCommands(program: Command, session: Session): void {
         }
         const { claims } = checkUpView(found);
         const only = backup === undefined ? undefined : await chooseOwnBackup(context, backup);
-        const chosen = chooseClaim(claims, warned ?? call.args[0], only?.backupId);
+        const chosen = chooseClaim(claims, warned ?? call.args[0], only?.backupId, unconfirmed);
         const submit = (backupId: string) => veto(context, { claimId: chosen.claimId, backupId });
         const results = await vetoEach(chosen.backupIds, submit, call.terminal).catch(warnIfUnconfirmed);
         const voided = results.find((outcomes) => outcomes.some(({ isVoid }) => isVoid));
@@ -205,4 +211,5 @@ export function addOwnBackupCommands(program: Command, session: Session): void {
   });
 
   addEraseCommand(program, session);
+  addPendingCommand(program, session);
 }

@@ -16,6 +16,21 @@ describe('the claim that a veto stops', () => {
     expect(chooseClaim(claims, 'AAAAAA', undefined).claimId).toBe(OTHER.claimId);
   });
 
+  it.each(['rejected', 'vetoed'])('is never an old one that is %s, unless its veto was pending', (status) => {
+    const claims = [{ ...OTHER, status }];
+    expect(() => chooseClaim(claims, undefined, undefined)).toThrow('nothing was vetoed');
+    expect(chooseClaim(claims, undefined, undefined, [OTHER.claimId]).claimId).toBe(OTHER.claimId);
+  });
+
+  it('is not called vetoed if it was rejected before, and an open one beside it is pointed out', () => {
+    const lines = vetoLines([{ ...OTHER, status: 'rejected' }, ...ON_BOTH], { ...OTHER, backupIds: ['seed'] });
+    expect(lines.join('\n')).not.toContain('Vetoed');
+    expect(lines.slice(0, 2)).toEqual([
+      expect.stringContaining('had already ended: it is rejected'),
+      expect.stringMatching(/^STILL OPEN.*"one two three four five six"$/),
+    ]);
+  });
+
   it('has only the backup that --backup names', () => {
     expect(chooseClaim([...ON_BOTH, OTHER], undefined, 'will').backupIds).toEqual(['will']);
   });

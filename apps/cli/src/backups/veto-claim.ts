@@ -13,12 +13,14 @@ export const MIN_ID_PREFIX = 6;
  * Selects the named claim, or the only one that has not ended, with every backup that it is on.
  *
  * @param claims - One entry for each claim and backup.
+ * @param unconfirmed - The claims whose vetoes were pending, which may have ended only just now.
  * @throws CliError USAGE, AMBIGUOUS
  */
 export function chooseClaim(
   claims: readonly Pick<OwnerClaimView, 'claimId' | 'backupId' | 'words' | 'status'>[],
   named: string | undefined,
   backup: string | undefined,
+  unconfirmed: readonly string[] = [],
 ): { readonly claimId: string; readonly backupIds: readonly [string, ...string[]] } {
   if (named !== undefined && named.length < MIN_ID_PREFIX)
     throw new CliError('USAGE', `a claim id prefix needs at least ${String(MIN_ID_PREFIX)} characters`);
@@ -30,7 +32,14 @@ export function chooseClaim(
   const running = matching.filter(({ claimId }) =>
     matching.some((each) => each.claimId === claimId && !isClosedStatus(each.status)),
   );
-  const [one, ...others] = running.length > 0 ? running : matching;
+  const ended = matching.filter(({ claimId }) => named !== undefined || unconfirmed.includes(claimId));
+  const [one, ...others] = running.length > 0 ? running : ended;
+  // Guardians list a claim only once one of them has voted on it, so the claim that she means may be missing.
+  if (one === undefined && matching.length > 0)
+    throw new CliError(
+      'USAGE',
+      'nothing was vetoed: the claims that guardians list have ended; if you were warned of a new one, pass the link from the warning',
+    );
   if (one === undefined)
     throw new CliError(
       'USAGE',
@@ -92,15 +101,22 @@ export function vetoLines(
         .filter(({ status }) => status === 'released')
         .map(({ backupId }) => `The claim has already opened backup ${backupId}: move your funds.`),
     ];
+  const others = claims.filter(
+    (each) => each.claimId !== claimId && !isClosedStatus(each.status) && each.status !== 'released',
+  );
+  const stillOpen = new Set(others.map(({ words }) => words.join(' ')));
   return [
     ...vetoed.map(({ words, backupId, status }) =>
       status === 'released'
         ? `Vetoed, but the claim has already opened backup ${backupId}: move your funds and call your guardians.`
-        : `Vetoed: the claim “${words.join(' ')}” cannot open backup ${backupId}.`,
+        : isClosedStatus(status) && status !== 'vetoed'
+          ? `The claim “${words.join(' ')}” on backup ${backupId} had already ended: it is ${status}. If you were warned of a new one, pass the link from the warning.`
+          : `Vetoed: the claim “${words.join(' ')}” cannot open backup ${backupId}.`,
     ),
     ...(vetoed.some(({ otherItem }) => otherItem)
       ? ['It can no longer reach the items that your former device holds.']
       : []),
+    ...[...stillOpen].map((words) => `STILL OPEN: another claim. Unless it is yours: wardkeep veto "${words}"`),
     'If you made backups on another device with its own keys, veto the claim there too.',
   ];
 }

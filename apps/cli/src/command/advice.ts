@@ -30,7 +30,9 @@ export const NO_BACKUP_ADVICE =
   'To be found, a backup needs the name and date of birth under which it was made. If those are right, ask the guardians whether a restore lost it: newer share files may still open it.';
 const NOTHING_FOUND =
   'The search can take a minute. If nothing appears, check the name and date of birth, then ask a guardian.';
-const CLOCK_ADVICE = "Set this machine's date and time to automatic, and try again. Nothing is lost.";
+export const PENDING_ADVICE =
+  'PENDING: what you sent is not confirmed, but may still take effect. Repeat the command, or see: wardkeep pending';
+const CLOCK_ADVICE = "Set this machine's date and time to automatic, and try again.";
 
 /** Advice by error code. */
 const ADVICE: Readonly<Record<string, string>> = Object.freeze({
@@ -83,7 +85,7 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
     'To see its progress: wardkeep reshare show. To abort it, enough guardians must run: wardkeep reshare abort',
   RESHARES_TOO_MANY: 'Nothing has changed. Work out with the other guardians why the earlier reshares failed.',
   RESHARE_ASKS_NOTHING: 'To see what the reshare is waiting for: wardkeep reshare show',
-  FEDERATION_FROZEN: 'Nothing is lost. Try again in a minute or two.',
+  FEDERATION_FROZEN: 'Try again in a minute or two.',
   NOT_APPROVED: 'Contact the guardians and read them the six words. Then check: wardkeep claim status',
   DELAY_NOT_OVER: 'The waiting time is not over: wardkeep claim status shows when it ends.',
   PATH_LOCKED: 'Only the guardians can allow more guesses: wardkeep case unlock',
@@ -92,7 +94,7 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   REHEARSALS_TOO_MANY: RENEWAL_ADVICE,
   REHEARSAL_CONFLICT: 'Another device with your Wardkeep key was rehearsing at the same time. Try again.',
   TOO_FEW_GUARDIANS:
-    'Nothing is lost, and progress is saved. Try again when more guardians are reachable. If their addresses have changed, ask a guardian for a current one. Add --address URL to the command that names your code, or on a device with keys run: wardkeep join URL',
+    'Progress is saved. Try again when more guardians are reachable. If their addresses have changed, ask a guardian for a current one. Add --address URL to the command that names your code, or on a device with keys run: wardkeep join URL',
   EPOCH_STALE:
     'Try another guardian. If all of them were restored from files older than their last reshare, ask for a new invite, and open a new claim from an empty folder (--state).',
   PARTS_NOT_HELD: REPAIR_ADVICE,

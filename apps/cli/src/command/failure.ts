@@ -70,8 +70,9 @@ export function failureOf(error: unknown): Failure {
   if (code === null) return unexpected(error.message);
   const ofFile = toFileError(rejection);
   if (ofFile !== null) return failureOf(ofFile);
+  const extras = { ...extrasOf(rejection), ...('isPending' in error && { isPending: error.isPending }) };
   const fallback = exitOfClass(rejection.name, code);
-  return { exitCode: EXIT_OF_CODE[code] ?? fallback, code, message: rejection.message, extras: extrasOf(rejection) };
+  return { exitCode: EXIT_OF_CODE[code] ?? fallback, code, message: rejection.message, extras };
 }
 
 /** Guardians that ask to wait are as temporary as absent ones, so scripts get the same exit code for both. */

@@ -1,4 +1,5 @@
 import {
+  isPendingError,
   recoverReviewed,
   type OwnPolicy,
   type Ownership,
@@ -101,7 +102,11 @@ function outcome(
   };
 }
 
-function ownershipLines(backupId: string, { status, conditions = [] }: Ownership, code: string | null): string[] {
+function ownershipLines(
+  backupId: string,
+  { status, conditions = [], error }: Ownership,
+  code: string | null,
+): string[] {
   const owner = 'This device is now the owner of this backup; the lost device has no rights over it.';
   const later =
     code === null
@@ -121,6 +126,10 @@ function ownershipLines(backupId: string, { status, conditions = [] }: Ownership
       'The backup was not renewed, because a thief may have made this version and set its conditions.',
       ...offerLines(backupId, conditions),
       'Recover the version from before the theft (--backup), or this one with --own-version if you made it.',
+    ];
+  if (isPendingError(error))
+    return [
+      `PENDING: the take-over is not confirmed (${code ?? ''}), but may still take effect. Until it does, the lost device keeps its rights: recover again, into another file.`,
     ];
   return code === null
     ? []
