@@ -124,6 +124,13 @@ it('stops the claim by bare clicks, as assistive tools send them', async () => {
   await expect(page.getByText('Claim stopped')).toBeVisible();
 });
 
+it('confirms the veto on the screen, and again after a reload', async () => {
+  const { y } = (await page.getByText('Claim stopped').boundingBox())!;
+  expect(y > 0 && y < PHONE.height).toBe(true);
+  await page.reload();
+  await expect(page.getByText('Claim stopped')).toBeVisible();
+});
+
 it('found no overflow, axe violation or browser error', () => {
   expect([...reviewer.faults, ...person.pageErrors]).toEqual([]);
 });

@@ -3,7 +3,7 @@ export { AppProviders } from './app-providers.js';
 export { EstateSheet } from './estate/estate-sheet.js';
 export { Boundary } from './feedback/boundary.js';
 export { EmptyState } from './feedback/empty-state.js';
-export { errorCode, errorDetail } from './feedback/error-code.js';
+export { errorCode, errorDetail, isPendingError } from './feedback/error-code.js';
 export { ErrorNotice } from './feedback/error-notice.js';
 export { RetryWait } from './feedback/retry-wait.js';
 export { LeaveQuestion } from './leave/leave-question.js';

@@ -18,6 +18,7 @@ import { FederationBackups } from './federation-backups.js';
 import { FindKeys } from './key-address/find-keys.js';
 import { MoveKeysLink } from './key-address/move-keys-link.js';
 import { hasKeysInUse } from './key-address/search.js';
+import { PendingActs } from './notices/pending-acts.js';
 import { type Notice, Ranked } from './notices/ranked.js';
 import { useBackupNotices } from './notices/use-backup-notices.js';
 import { VetoFromWarning } from './notices/veto-from-warning.js';
@@ -78,6 +79,7 @@ function Backups({ overview }: { readonly overview: DeviceOverview }): React.JSX
     canVeto
       ? { kind: 'leftBehind', content: <MoveKeysLink federations={withBackups} /> }
       : { kind: 'keysElsewhere', content: findKeys },
+    { kind: 'pending', content: <PendingActs /> },
     { kind: 'unrestored', content: <UnrestoredNotice /> },
     { kind: 'unrestored', id: 'others', content: <OtherItemsNotice /> },
     { kind: 'finished', content: <FinishedEnrolments overview={overview} /> },

@@ -5,7 +5,6 @@ import { ConfirmByHold, Countdown, Icon, PublicWords, useFormat, useNow } from '
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { GuardianProgress } from '../device/guardian-progress.js';
-import { ClaimStopped } from './claim-stopped.js';
 import { TooFewNotice } from './too-few-notice.js';
 import { useVeto } from './use-veto.js';
 
@@ -13,7 +12,7 @@ interface ClaimAlarmProps {
   readonly claim: LiveClaim;
   readonly federation: FederationView;
   readonly clockAheadMs: number | undefined;
-  /** Whether an earlier veto is unconfirmed. */
+  /** Whether she has sent a veto, which the guardians do not show yet. */
   readonly isPending: boolean;
   /** Told whether the guardians have blocked this device, so that its veto had no effect. */
   readonly onVeto: (isVoid: boolean) => void;
@@ -43,11 +42,9 @@ function TimeLeft({
 export function ClaimAlarm({ claim, federation, clockAheadMs, isPending, onVeto }: ClaimAlarmProps): React.JSX.Element {
   const { t } = useTranslation('later');
   const format = useFormat();
-  const { task, effect, veto } = useVeto(federation, onVeto);
+  const { task, isVoid, veto } = useVeto(federation, onVeto);
   const { claimId, backupIds, isOwn, approvals } = claim;
   const isOfHeirs = claim.kind === 'inheritance';
-  if (effect === 'stopped')
-    return <ClaimStopped kind={claim.kind} hasOtherItem={claim.hasOtherItem} federation={federation} />;
   const needed = federation.size.approvalThreshold;
   return (
     <Alert
@@ -76,8 +73,8 @@ export function ClaimAlarm({ claim, federation, clockAheadMs, isPending, onVeto 
         ) : (
           <Text fw={600}>{t(isOfHeirs ? 'family.alarm.advice' : 'alarm.advice')}</Text>
         )}
-        {effect === 'void' ? <Text fw={700}>{t('alarm.overridden.veto')}</Text> : null}
-        {task.error !== null || (isPending && !task.isRunning && effect === null) ? (
+        {isVoid ? <Text fw={700}>{t('alarm.overridden.veto')}</Text> : null}
+        {task.error !== null || (isPending && !task.isRunning && !isVoid) ? (
           <Text fw={700}>{t('alarm.notStopped')}</Text>
         ) : null}
         {task.error === null ? null : <TooFewNotice error={task.error} federation={federation} />}

@@ -36,22 +36,6 @@ async function askGuardians(
   return found;
 }
 
-/**
- * Asks whether the death notices on the screen are answered now. The rest of the page's check-up stays, because a
- * stopped claim would take its confirmation off the screen.
- */
-export async function refreshDeaths(queries: QueryClient, federationId: FederationView['federationId']): Promise<void> {
-  const filter = { queryKey: ['check-up', federationId] };
-  const pages = queries.getQueriesData<CheckUpResult>(filter);
-  if (!pages.some(([, shown]) => shown?.deaths.some(({ isAnswered }) => !isAnswered) === true)) return;
-  // After a failure the notice stays until the page's next check-up, which reports its own errors.
-  const found = await askGuardians(queries, federationId).catch(() => null);
-  if (found === null) return;
-  queries.setQueriesData<CheckUpResult>(filter, (shown) =>
-    shown === undefined ? undefined : { ...shown, deaths: keepWarnings(shown, found).deaths },
-  );
-}
-
 /** Each page asks anew and never shows another's result: the owner may have vetoed or renewed in the meantime. */
 const checkUpQuery = (queries: QueryClient, federationId: FederationView['federationId'], page: string) =>
   queryOptions({

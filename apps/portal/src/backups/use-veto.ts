@@ -2,20 +2,19 @@ import { useQueryClient } from '@tanstack/react-query';
 import type { FederationView } from '@wardkeep/client/browser';
 import { useState } from 'react';
 import { useTask } from '../device/use-task.js';
-import { refreshDeaths } from './use-check-up.js';
 
 interface Veto {
   readonly task: Omit<ReturnType<typeof useTask>, 'run'>;
-  /** `void` if the guardians have blocked this device. Null until they have confirmed every veto. */
-  readonly effect: 'stopped' | 'void' | null;
+  /** Set if the guardians have blocked this device, so that its veto had no effect. */
+  readonly isVoid: boolean;
   readonly veto: (targets: readonly { readonly claimId: string; readonly backupId: string }[]) => void;
 }
 
-/** Stops claims. `onVeto` is told whether the vetoes were void. */
+/** Stops claims, and then checks up: `stoppedClaims` derives the confirmation. `onVeto` is told whether the vetoes were void. */
 export function useVeto({ federationId }: FederationView, onVeto?: (isVoid: boolean) => void): Veto {
   const task = useTask();
   const queries = useQueryClient();
-  const [effect, setEffect] = useState<Veto['effect']>(null);
+  const [isVoid, setVoid] = useState(false);
   const veto: Veto['veto'] = (targets) => {
     void task.run(async (client, options) => {
       // One failure must not leave the other backups open.
@@ -24,12 +23,11 @@ export function useVeto({ federationId }: FederationView, onVeto?: (isVoid: bool
       );
       for (const result of results) if (result.status === 'rejected') throw result.reason;
       const outcomes = results.flatMap((result) => (result.status === 'fulfilled' ? result.value : []));
-      const isVoid = outcomes.some((outcome) => outcome.isVoid);
-      setEffect(isVoid ? 'void' : 'stopped');
-      onVeto?.(isVoid);
-      // A veto is a sign of life too.
-      void refreshDeaths(queries, federationId);
+      const hadNoEffect = outcomes.some((outcome) => outcome.isVoid);
+      setVoid(hadNoEffect);
+      onVeto?.(hadNoEffect);
+      await queries.invalidateQueries({ queryKey: ['check-up', federationId] });
     });
   };
-  return { task, effect, veto };
+  return { task, isVoid, veto };
 }

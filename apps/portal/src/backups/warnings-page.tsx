@@ -11,6 +11,7 @@ import type { ReachDraft } from '../inheritance/plan/family-draft.js';
 import { type Own, OwnBackup } from '../inheritance/plan/own-backup.js';
 import { ReachFields } from '../inheritance/plan/reach-fields.js';
 import { BackAndNext } from '../shell/back-and-next.js';
+import { PendingActs } from './notices/pending-acts.js';
 import { TooFewNotice } from './too-few-notice.js';
 
 function WarningsForm({ backup, federation, policy }: Own): React.JSX.Element {
@@ -39,6 +40,7 @@ function WarningsForm({ backup, federation, policy }: Own): React.JSX.Element {
   };
   return (
     <Page title={t('warnings.title')} text={t('warnings.text', { label })}>
+      <PendingActs only={(act) => act.type === 'policy' && act.backupId === backupId} />
       <Form noValidate onSubmit={save}>
         <Stack gap="lg">
           <ReachFields reach={reach} onChange={setReach} />

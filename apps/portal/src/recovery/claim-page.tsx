@@ -7,6 +7,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, Navigate, useParams } from 'react-router';
 import { GuardianContacts } from '../backups/enrolment/federation-check.js';
+import { PendingActs } from '../backups/notices/pending-acts.js';
 import { useOverview } from '../device/use-overview.js';
 import { Absent } from '../shell/absent.js';
 import { Facts } from '../shell/facts.js';
@@ -166,6 +167,7 @@ export default function ClaimPage(): React.JSX.Element {
       text={t(`claim.texts.${stage}`, { step: disputeStep(report?.dispute) })}
     >
       <ReplacedNotice claims={overview.data.claims} />
+      <PendingActs only={(act) => act.claimId === claimId} />
       <StaleStatusNotice status={status} onRetry={refresh} />
       <PauseNotice report={report} />
       <VoidedNotice report={report} />

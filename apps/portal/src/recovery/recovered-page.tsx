@@ -1,7 +1,7 @@
 import { Alert, Button, Stack, Text } from '@mantine/core';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import type { ClaimOverview, DeviceOverview, FederationView } from '@wardkeep/client/browser';
-import { ErrorNotice, Icon, LeaveQuestion, Page, errorCode } from '@wardkeep/ui';
+import { ErrorNotice, Icon, LeaveQuestion, Page, errorCode, isPendingError } from '@wardkeep/ui';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
@@ -62,7 +62,8 @@ function OwnershipNotice({ backups }: { readonly backups: readonly OpenedBackup[
         <OfferList offered={least.conditions} />
       </div>
     );
-  const status = least?.status ?? 'owned';
+  const isPending = least?.status === 'unchanged' && isPendingError(least.error);
+  const status = isPending ? 'pending' : (least?.status ?? 'owned');
   const isSettled = status === 'rotated' || status === 'owned';
   if (isSettled && backups.some(({ memorable }) => memorable !== null)) return null;
   return (

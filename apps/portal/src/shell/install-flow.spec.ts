@@ -9,7 +9,8 @@ const EMPTY: DeviceOverview = {
   claims: [],
   joins: [],
   exposures: [],
-  pendingVetoes: [],
+  pendingActs: [],
+  vetoes: [],
 };
 
 describe('the prompt to install the app first', () => {

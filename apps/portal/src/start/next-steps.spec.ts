@@ -25,7 +25,8 @@ const overview = (given: Partial<DeviceOverview>): DeviceOverview => {
     claims: [],
     joins: [],
     exposures: [],
-    pendingVetoes: [],
+    pendingActs: [],
+    vetoes: [],
     ...given,
   };
 };

@@ -11,6 +11,7 @@ import { nextSteps } from './next-steps.js';
 // Loaded only for a device that needs them, to keep a new visitor's first load small.
 const Kept = lazy(() => import('../offline-copy/kept.js'));
 const DeviceAlerts = lazy(() => import('./device-alerts.js'));
+const PendingActs = lazy(async () => ({ default: (await import('../backups/notices/pending-acts.js')).PendingActs }));
 const RecoveryLink = lazy(() => import('./recovery-link.js'));
 const StorageWarning = lazy(async () => ({ default: (await import('../shell/storage-warning.js')).StorageWarning }));
 
@@ -42,6 +43,9 @@ export function StartPage(): React.JSX.Element {
   const [isCopyShown, setCopyShown] = useState(false);
   const steps = overview.data === undefined ? [] : nextSteps(overview.data, now);
   const { backups = [], claims = [], joins = [] } = overview.data ?? {};
+  // The notice stays after the last act is settled, to say so.
+  const [hasHadPending, setHadPending] = useState(false);
+  if (!hasHadPending && (overview.data?.pendingActs.length ?? 0) > 0) setHadPending(true);
   useEffect(() => {
     // The badge stays on an installed portal's icon until the next start.
     if ('setAppBadge' in navigator) void navigator.setAppBadge(steps.length).catch(() => undefined);
@@ -54,6 +58,11 @@ export function StartPage(): React.JSX.Element {
           <DeviceAlerts overview={overview.data} />
         </Boundary>
       )}
+      {hasHadPending ? (
+        <Boundary>
+          <PendingActs />
+        </Boundary>
+      ) : null}
       {steps.length === 0 ? null : (
         <section aria-label={t('start.goOn')}>
           <ul className="portal-doors">

@@ -10,3 +10,7 @@ export function errorCode(error: unknown): string {
 export function errorDetail(error: unknown): string {
   return error instanceof Error ? error.message : '';
 }
+
+/** Whether the failed call has sent something that may still take effect. */
+export const isPendingError = (error: unknown): boolean =>
+  typeof error === 'object' && error !== null && 'isPending' in error && error.isPending === true;

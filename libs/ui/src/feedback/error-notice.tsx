@@ -3,7 +3,7 @@ import { Alert, Group, Stack, Text } from '@mantine/core';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Icon } from '../components/icon.js';
-import { errorCode, errorDetail } from './error-code.js';
+import { errorCode, errorDetail, isPendingError } from './error-code.js';
 import { RetryWait } from './retry-wait.js';
 
 interface ErrorNoticeProps {
@@ -33,6 +33,11 @@ export function ErrorNotice({ error, ownMessages, children }: ErrorNoticeProps):
   return (
     <Alert color="red" variant="light" role="alert" icon={<Icon name="warning" />} title={say('title')}>
       <Stack gap="xs">
+        {isPendingError(error) ? (
+          <Text size="sm" fw={600}>
+            {t('mayTakeEffect', { ns: 'ui' })}
+          </Text>
+        ) : null}
         <Text size="sm">{say('next')}</Text>
         <RetryWait reason={error} />
         <details>

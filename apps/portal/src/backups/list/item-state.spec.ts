@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import type { BackupOverview } from '@wardkeep/client/browser';
-import type { BackupHealth } from '@wardkeep/client/internal';
+import type { BackupHealth, PendingAct } from '@wardkeep/client/internal';
 import { findMostUrgent, itemOf, statusOf } from './item-state.js';
 
 const BACKUP = { backupId: 'a', endsAt: null, heirsSince: null, hasLaterRound: false } as BackupOverview;
@@ -28,6 +28,12 @@ describe('itemOf', () => {
     ['outdated', {}, { hasLaterRound: true }],
   ])('gives %s for the health %j and the backup %j', (state, health, backup) => {
     expect(item(health, backup).state).toBe(state);
+  });
+
+  it('does not blame another device for her own pending deletion', () => {
+    const found = { backups: [{ ...HEALTH, deletedFrom: 9 }], isHeard: true, clockAheadMs: null };
+    const pending = [{ type: 'deletion', backupId: 'a' } as PendingAct];
+    expect(itemOf(BACKUP, found, [], pending)).toMatchObject({ state: 'deleting', troubles: [] });
   });
 
   it('does not take a lack of signal for a backup at risk', () => {

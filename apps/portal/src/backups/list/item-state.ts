@@ -1,10 +1,20 @@
 /** Reduces all that is known about an item to the state of its row, and the rows to the page's status line. */
 import type { BackupOverview } from '@wardkeep/client/browser';
-import type { BackupHealth, CheckUpResult } from '@wardkeep/client/internal';
+import type { BackupHealth, CheckUpResult, PendingAct } from '@wardkeep/client/internal';
 import { gravestFirst, TROUBLES } from '../notices/rank.js';
 
 /** The states of an item without trouble. The first that applies is shown. */
-const REMARKS = ['erased', 'erasing', 'deleted', 'noSpare', 'outdated', 'unchecked', 'partly'] as const;
+const REMARKS = [
+  'erased',
+  'erasing',
+  'deleted',
+  'deleting',
+  'changing',
+  'noSpare',
+  'outdated',
+  'unchecked',
+  'partly',
+] as const;
 
 export type Trouble = (typeof TROUBLES)[number];
 export type ItemState = Trouble | (typeof REMARKS)[number] | 'held';
@@ -23,7 +33,12 @@ export interface Item {
 type Found = Pick<CheckUpResult, 'backups' | 'isHeard' | 'clockAheadMs'>;
 
 /** @param recovered - the ids of the items that a claim from another device has opened */
-export function itemOf(backup: BackupOverview, found: Found | undefined, recovered: readonly string[]): Item {
+export function itemOf(
+  backup: BackupOverview,
+  found: Found | undefined,
+  recovered: readonly string[],
+  pending: readonly PendingAct[] = [],
+): Item {
   const isHeard = found?.isHeard === true;
   // Rejections caused by a wrong clock say nothing about what guardians hold.
   const checked = isHeard || found?.clockAheadMs === null ? found.backups : [];
@@ -35,11 +50,13 @@ export function itemOf(backup: BackupOverview, found: Found | undefined, recover
   // A version that is deleted, replaced or another device's is not expected to be held.
   const isManaged = isCurrent({ endsAt, health });
   const isExpected = isManaged && known.isRecoveryForgotten !== true;
+  const isPending = (type: PendingAct['type']): boolean =>
+    pending.some((act) => act.type === type && act.backupId === backup.backupId);
   const applies: Record<Exclude<ItemState, 'held'>, boolean> = {
     opened: !isTakenOver && recovered.includes(backup.backupId),
     takenOver: isTakenOver,
     handed: backup.heirsSince !== null,
-    deletedElsewhere: isKept && known.deletedFrom !== undefined,
+    deletedElsewhere: isKept && known.deletedFrom !== undefined && !isPending('deletion'),
     replaced: isKept && known.deletedFrom === undefined && known.replacedBy !== undefined,
     recoveryForgotten: isManaged && known.isRecoveryForgotten === true,
     lost: isExpected && known.isLost === true,
@@ -51,6 +68,8 @@ export function itemOf(backup: BackupOverview, found: Found | undefined, recover
     erased: known.isErased === true,
     erasing: !isKept && (known.closed?.requestedAt ?? null) !== null,
     deleted: !isKept,
+    deleting: isPending('deletion'),
+    changing: isPending('policy'),
     noSpare: backup.hasNoSpare === true,
     outdated: backup.hasLaterRound,
     unchecked: !isHeard || health === undefined,

@@ -6,7 +6,7 @@ import { findingsOf, wordingOf } from './findings.js';
 
 const claimId = encodeBase64url(new Uint8Array(32));
 const federation = { federationId: 'f', size: { recoverThreshold: 2 } } as FederationView;
-const EMPTY = { claims: [], backups: [], exposures: [], pendingVetoes: [] };
+const EMPTY = { claims: [], backups: [], exposures: [], pendingActs: [] };
 const backup = { backupId: 'b', federationId: 'f', endsAt: null, heirsSince: null };
 const health = { backupId: 'b', isRecoverable: true, takenOver: null };
 const claim = (kind: string, status = 'open') => ({ claimId, kind, reports: new Map([[1, { status, approvals: 1 }]]) });
@@ -69,7 +69,7 @@ describe('the findings of a check-up', () => {
   });
 
   it('report a pending veto, unless the alarm of its claim does', () => {
-    const device = { pendingVetoes: [{ federationId: 'f', claimId }] };
+    const device = { pendingActs: [{ type: 'veto', federationId: 'f', claimId }] };
     expect(alertsOf({ isHeard: false }, device)).toEqual(['vetoPending', 'unchecked']);
     expect(alertsOf({ claims: [claim('recovery')] }, device)).toEqual(['recovery']);
   });

@@ -19,7 +19,7 @@ export interface Finding {
   readonly items: readonly Item[];
 }
 
-type Device = Pick<DeviceOverview, 'claims' | 'backups' | 'exposures' | 'pendingVetoes'>;
+type Device = Pick<DeviceOverview, 'claims' | 'backups' | 'exposures' | 'pendingActs'>;
 
 /** The items that a recovery has opened, or anyone if this device lacks them. She has not answered for these. */
 export const openedIn = ({ federationId }: FederationView, { exposures }: Device) =>
@@ -29,7 +29,7 @@ export function itemsOf({ federation, found }: Pick<Checked, 'federation' | 'fou
   const recovered = openedIn(federation, device).map(({ backupId }) => backupId);
   return device.backups
     .filter(({ federationId }) => federationId === federation.federationId)
-    .map((backup) => itemOf(backup, found, recovered));
+    .map((backup) => itemOf(backup, found, recovered, device.pendingActs));
 }
 
 /** The name of a finding's texts. Guardians do not say whether an item that this device lacks went to an heir or to a recovery. */
@@ -46,7 +46,9 @@ export function findingsOf(checked: Checked, device: Device): Finding[] {
   const live = liveClaims(found?.claims ?? [], device.claims, federation.size);
   for (const { kind, isOwn } of live) if (!isOwn) kinds.add(kind);
   // The alarm of a live claim says so itself.
-  const pending = device.pendingVetoes.filter(({ claimId }) => live.every((each) => each.claimId !== claimId));
+  const pending = device.pendingActs.filter(
+    ({ type, claimId }) => type === 'veto' && live.every((each) => each.claimId !== claimId),
+  );
   if (pending.some(({ federationId }) => federationId === federation.federationId)) kinds.add('vetoPending');
   if (found !== undefined) {
     if (isBlocked(found, device)) kinds.add('overridden');

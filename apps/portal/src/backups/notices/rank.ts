@@ -30,6 +30,8 @@ const RANK = [
   'unchecked',
   // It takes the place of an alarm, so she looks for it there.
   'stopped',
+  // She does not know yet whether her backup is as she wants it.
+  'pending',
   ...FAILING,
   // Nothing is wrong yet, but something is unfinished or may fail later.
   'ownClaim',

@@ -11,20 +11,24 @@ interface StopOpenedProps {
   readonly finding: Finding;
   readonly checked: Checked;
   readonly overview: DeviceOverview;
+  readonly onVeto: (isVoid: boolean) => void;
 }
 
 /** Vetoes the recoveries that have opened everything within their reach. They have no alarm left, but can still take over. */
-export function StopOpened({ finding, checked, overview }: StopOpenedProps): React.JSX.Element | null {
+export function StopOpened({ finding, checked, overview, onVeto }: StopOpenedProps): React.JSX.Element | null {
   const { t } = useTranslation('later');
   const { federation, found } = checked;
-  const { task, effect, veto } = useVeto(federation);
-  const targets = finishedElsewhere(found?.claims ?? [], overview, federation.size).filter((claim) =>
-    finding.items.some(({ backup }) => backup.backupId === claim.backupId),
-  );
-  if (effect !== null) {
+  const { task, isVoid, veto } = useVeto(federation, onVeto);
+  const targets = finishedElsewhere(found?.claims ?? [], overview, federation.size)
+    .filter((claim) => finding.items.some(({ backup }) => backup.backupId === claim.backupId))
+    .filter(
+      (claim) =>
+        !overview.vetoes.some(({ claimId, backupId }) => claimId === claim.claimId && backupId === claim.backupId),
+    );
+  if (isVoid) {
     return (
       <Text fw={700} role="status">
-        {t(effect === 'stopped' ? 'alarm.stoppedTitle' : 'alarm.overridden.veto')}
+        {t('alarm.overridden.veto')}
       </Text>
     );
   }

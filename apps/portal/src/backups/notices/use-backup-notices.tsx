@@ -1,12 +1,12 @@
 /** What "My backups" says above its list about each federation's backups. */
 import type { DeviceOverview, FederationView } from '@wardkeep/client/browser';
-import { haveOtherKeys, liveClaims } from '@wardkeep/client/internal';
-import { ErrorNotice } from '@wardkeep/ui';
+import { haveOtherKeys, liveClaims, stoppedClaims } from '@wardkeep/client/internal';
+import { ErrorNotice, useNow } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useSearchParams } from 'react-router';
 import { WindingDownNotice } from '../../shell/winding-down-notice.js';
 import { ClaimAlarm } from '../claim-alarm.js';
-import { DeliveredVetoes } from '../claim-stopped.js';
+import { ClaimStopped } from '../claim-stopped.js';
 import { NoSpareNotice } from '../enrolment/no-spare.js';
 import { DeathReport } from '../list/death-report.js';
 import { AttendedNotice, UnheardNotice } from '../list/federation-notices.js';
@@ -22,6 +22,8 @@ import { VetoFromWarning } from './veto-from-warning.js';
 export function useBackupNotices(federations: readonly FederationView[], overview: DeviceOverview): Notice[] {
   // A veto without effect shows that this device is blocked, before a check-up does.
   const [isVetoVoid, setVetoVoid] = useState<Readonly<Partial<Record<string, boolean>>>>({});
+  const now = useNow(60_000);
+  const [lastVeto] = overview.vetoes.toSorted((a, b) => b.signedAt - a.signedAt);
   const linked = useSearchParams()[0].get('claim');
   const results = useChecked(federations);
   const isSettled = results.length > 0 && results.every(({ found, error }) => found !== undefined || error !== null);
@@ -41,15 +43,19 @@ export function useBackupNotices(federations: readonly FederationView[], overvie
     const findings = findingsOf(checked, overview);
     const isOverridden = isVetoVoid[id] === true || findings.some(({ kind }) => kind === 'overridden');
     const withoutSpare = itemsOf(checked, overview).filter(({ state }) => state === 'noSpare');
-    const claims = liveClaims(found?.claims ?? [], overview.claims, federation.size).map((claim): Notice => ({
+    const onVeto = (isVoid: boolean): void => setVetoVoid((before) => ({ ...before, [id]: isVoid }));
+    const sent = [...overview.vetoes, ...overview.pendingActs.filter(({ type }) => type === 'veto')];
+    const stopped = found === undefined ? [] : stoppedClaims(found, overview.vetoes, federation.size, now);
+    const running = (found?.claims ?? []).filter((claim) => stopped.every(({ claimId }) => claimId !== claim.claimId));
+    const claims = liveClaims(running, overview.claims, federation.size).map((claim): Notice => ({
       kind: claim.isOwn ? 'ownClaim' : claim.kind,
       id: claim.claimId,
       content: (
         <ClaimAlarm
           {...{ claim, federation }}
-          isPending={overview.pendingVetoes.some(({ claimId }) => claimId === claim.claimId)}
+          isPending={sent.some(({ claimId }) => claimId === claim.claimId)}
           clockAheadMs={found?.clockCorrectedMs}
-          onVeto={(isVoid) => setVetoVoid((before) => ({ ...before, [id]: isVoid }))}
+          onVeto={onVeto}
         />
       ),
     }));
@@ -58,7 +64,7 @@ export function useBackupNotices(federations: readonly FederationView[], overvie
       .map((finding): Notice => ({
         kind: finding.kind,
         id,
-        content: <ItemNotice {...{ finding, checked, overview }} isAboveClaim={hasClaim} />,
+        content: <ItemNotice {...{ finding, checked, overview, onVeto }} isAboveClaim={hasClaim} />,
       }));
     const unchecked = (
       <>
@@ -69,7 +75,16 @@ export function useBackupNotices(federations: readonly FederationView[], overvie
     return [
       ...claims,
       ...troubles,
-      { kind: 'stopped', id, content: <DeliveredVetoes checked={checked} pending={overview.pendingVetoes} /> },
+      ...stopped.map((claim): Notice => ({
+        kind: 'stopped',
+        id: claim.claimId,
+        content: (
+          <ClaimStopped
+            {...{ claim, federation }}
+            isAwaited={isVetoVoid[id] === false && claim.claimId === lastVeto?.claimId}
+          />
+        ),
+      })),
       { kind: 'overridden', id, content: isOverridden ? <OverriddenNotice federation={federation} /> : null },
       { kind: 'death', id, content: <DeathReport {...{ federation, found }} backups={overview.backups} /> },
       { kind: 'unchecked', id, content: unchecked },

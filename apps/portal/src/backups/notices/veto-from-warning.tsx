@@ -1,6 +1,6 @@
 import { Alert, Stack, Text, TextInput } from '@mantine/core';
 import { TooFewGuardiansError } from '@wardkeep/client/internal';
-import { ConfirmByHold, errorCode, ErrorNotice, Icon } from '@wardkeep/ui';
+import { ConfirmByHold, ErrorNotice, Icon, isPendingError } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useSearchParams } from 'react-router';
@@ -28,7 +28,7 @@ export function VetoFromWarning(): React.JSX.Element {
       </Alert>
     );
   }
-  const isPending = task.error instanceof TooFewGuardiansError || errorCode(task.error) === 'FEDERATION_SPLIT';
+  const isPending = isPendingError(task.error);
   const hasReason = task.error instanceof TooFewGuardiansError && task.error.code !== 'TOO_FEW_GUARDIANS';
   return (
     <Alert color="red" variant="light" icon={<Icon name="warning" />} title={t('warned.title')}>

@@ -5,6 +5,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, useParams } from 'react-router';
 import { isReached } from '@wardkeep/protocol/internal';
+import { PendingActs } from '../../backups/notices/pending-acts.js';
 import { useOverview } from '../../device/use-overview.js';
 import { ClaimDocuments } from '../../recovery/claim-documents.js';
 import { EndClaim } from '../../recovery/end-claim.js';
@@ -66,6 +67,7 @@ function ClaimOfHeirs(props: {
       top={
         <>
           <ReplacedNotice claims={overview.data?.claims ?? []} />
+          <PendingActs only={(act) => act.claimId === claimId} />
           <StaleStatusNotice status={query} onRetry={refresh} />
           {stage === 'open' ? form : null}
           {mayBeBlocked ? <p>{t('heirs.rejectedByOne')}</p> : null}

@@ -3,6 +3,7 @@ import { encodeClaimCode } from '@wardkeep/protocol/internal';
 import { ConfirmByHold, CopyText, ErrorNotice } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useNavigate, useParams } from 'react-router';
+import { PendingActs } from '../../backups/notices/pending-acts.js';
 import { portalClient } from '../../device/client.js';
 import { useOverview } from '../../device/use-overview.js';
 import { useTask } from '../../device/use-task.js';
@@ -39,7 +40,12 @@ export default function JoinedPage(): React.JSX.Element {
       report={report}
       federation={federation}
       words={join.words}
-      top={<StaleStatusNotice status={status} onRetry={() => void status.refetch()} />}
+      top={
+        <>
+          <PendingActs only={(act) => act.claimId === claimId} />
+          <StaleStatusNotice status={status} onRetry={() => void status.refetch()} />
+        </>
+      }
     >
       <details className="ward-details">
         <summary>{t('joining.lost')}</summary>

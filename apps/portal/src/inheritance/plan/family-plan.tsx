@@ -6,6 +6,7 @@ import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, useNavigate } from 'react-router';
 import { useSessionState } from '../../backups/enrolment/session-state.js';
+import { PendingActs } from '../../backups/notices/pending-acts.js';
 import { RenewalLinks } from '../../backups/renewal-links.js';
 import { TooFewNotice } from '../../backups/too-few-notice.js';
 import { UnrestoredNotice } from '../../backups/unrestored-notice.js';
@@ -210,6 +211,7 @@ export function FamilyPlan({ plans, plan, shown, isPeopleOnly, isOneItem }: Fami
           title={t(isPeopleOnly ? 'who.title' : 'family.conditions.title')}
           text={isPeopleOnly ? labelsOf(chosen) : t('family.text', { name })}
         >
+          <PendingActs only={({ type }) => type === 'policy'} />
           {isPeopleOnly ? null : (
             <Alert variant="light" icon={<Icon name="info" />} title={t('family.rulesTitle')}>
               {t(hasPhrase ? 'family.rules' : 'family.rulesOpen', { needed: federation.size.approvalThreshold })}

@@ -4,6 +4,7 @@ import { Icon, Page, SectionCard, useFormat, useNow } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link, Navigate, useLocation } from 'react-router';
 import { presentNameOf } from '../../backups/enrolment/same-owner.js';
+import { PendingActs } from '../../backups/notices/pending-acts.js';
 import { NameChanges } from '../../backups/name-changes.js';
 import { type Finding, findingsOf, wordingOf } from '../../backups/notices/findings.js';
 import { Ranked } from '../../backups/notices/ranked.js';
@@ -172,6 +173,7 @@ function Inheritance({ overview, plans }: Plans): React.JSX.Element {
   return (
     <Page title={t('plan.title')} {...(kept.length === outside.length ? { text: t('plan.empty') } : {})}>
       <Ranked notices={alerts} />
+      <PendingActs only={({ type }) => type === 'policy'} />
       {added === undefined ? null : (
         <>
           <Alert color="ward" role="status" icon={<Icon name="check" />}>

@@ -1,0 +1,104 @@
+import { Alert, Button, Stack, Text } from '@mantine/core';
+import { useQueryClient } from '@tanstack/react-query';
+import type { BrowserClient, CallOptions, DeviceOverview } from '@wardkeep/client/browser';
+import type { PendingAct } from '@wardkeep/client/internal';
+import { ErrorNotice, Icon, useFormat } from '@wardkeep/ui';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { Link } from 'react-router';
+import { useIsTaskRunning } from '../../device/running-tasks.js';
+import { useOverview } from '../../device/use-overview.js';
+import { useTask } from '../../device/use-task.js';
+
+type Remedy = 'resend' | 'undoChange' | 'withdrawClaim';
+
+function perform(client: BrowserClient, remedy: Remedy, { actId }: PendingAct, options: CallOptions): Promise<unknown> {
+  // The id of a claim is that of the act that opens it.
+  return client[remedy === 'resend' ? 'resendAct' : remedy](actId, options);
+}
+
+interface PendingCardProps {
+  readonly act: PendingAct;
+  readonly overview: DeviceOverview;
+  readonly isBusy: boolean;
+  readonly onChoose: (remedy: Remedy) => void;
+}
+
+function PendingCard({ act, overview, isBusy, onChoose }: PendingCardProps): React.JSX.Element {
+  const { t } = useTranslation('later');
+  const format = useFormat();
+  const { type, backupId, signedAt, reversedBy } = act;
+  const label = overview.backups.find((each) => each.backupId === backupId)?.label;
+  return (
+    <Alert
+      color="yellow"
+      variant="light"
+      role="status"
+      icon={<Icon name="clock" />}
+      title={t(`pending.titles.${type}`)}
+    >
+      <Stack gap="xs" style={{ overflowWrap: 'anywhere' }}>
+        <Text>{t('pending.text', { when: format.time(signedAt) })}</Text>
+        {label === undefined ? null : (
+          <Text size="sm">{t('list.affected', { labels: t('list.label', { label }) })}</Text>
+        )}
+        <Button loading={isBusy} onClick={() => onChoose('resend')}>
+          {t('pending.resend')}
+        </Button>
+        {reversedBy === 'renew' ? (
+          <Button variant="default" component={Link} to={`/backups/${backupId ?? ''}/change`}>
+            {t('pending.reverse.renew')}
+          </Button>
+        ) : null}
+        {reversedBy === 'undoChange' || reversedBy === 'withdrawClaim' ? (
+          <Button variant="default" disabled={isBusy} onClick={() => onChoose(reversedBy)}>
+            {t(`pending.reverse.${reversedBy}`)}
+          </Button>
+        ) : null}
+      </Stack>
+    </Alert>
+  );
+}
+
+/**
+ * What she has sent and too few guardians have confirmed, with the ways to finish or reverse it. A veto has its own alarm.
+ *
+ * @param props - `only` narrows the acts to those that the page is about
+ */
+export function PendingActs({ only }: { readonly only?: (act: PendingAct) => boolean }): React.JSX.Element | null {
+  const { t } = useTranslation('later');
+  const queries = useQueryClient();
+  const overview = useOverview().data;
+  const task = useTask();
+  const [done, setDone] = useState<Remedy | null>(null);
+  // Every act is stored while it is on its way, and is not worth a notice until its call has failed.
+  const isSending = useIsTaskRunning() && !task.isRunning;
+  if (overview === undefined || isSending) return null;
+  const choose = (act: PendingAct, remedy: Remedy): void => {
+    setDone(null);
+    void task.run(async (client, options) => {
+      await perform(client, remedy, act, options);
+      setDone(remedy);
+      void queries.invalidateQueries();
+    });
+  };
+  const acts = overview.pendingActs.filter((act) => act.type !== 'veto' && (only?.(act) ?? true));
+  return (
+    <>
+      {acts.map((act) => (
+        <PendingCard
+          key={act.actId}
+          {...{ act, overview }}
+          isBusy={task.isRunning}
+          onChoose={(remedy) => choose(act, remedy)}
+        />
+      ))}
+      <ErrorNotice error={task.error} />
+      {done === null ? null : (
+        <Alert color="ward" role="status" icon={<Icon name="check" />}>
+          {t(done === 'resend' ? 'pending.confirmed' : 'pending.reversed')}
+        </Alert>
+      )}
+    </>
+  );
+}
