@@ -1,4 +1,4 @@
-// The part of a release's fixtures in which owners answer: a request to erase, a removed heir, a pending veto and an opened backup.
+// The part of a release's fixtures in which owners answer: a request to erase, a removed heir, pending acts and an opened backup.
 import { strictEqual } from 'node:assert';
 import { join } from 'node:path';
 import { waitFor } from '../e2e/harness/wait.js';
@@ -11,6 +11,7 @@ export async function leaveAnswers(stage: Stage, invite: string): Promise<Frozen
   return {
     erasing: await askToErase(stage, invite),
     vetoing: await failToVeto(stage, invite),
+    changing: await failToChange(stage, invite),
     exposed: await openElsewhere(stage, invite),
   };
 }
@@ -55,6 +56,16 @@ async function failToVeto(stage: Stage, invite: string): Promise<FrozenAnswers['
   const failed = await cli.callLibrary(join(devices, 'vetoing'), 'veto', { claimId, backupId }, fault);
   strictEqual(failed.code, 'TOO_FEW_GUARDIANS', JSON.stringify(failed));
   return { claimId, guessLimit };
+}
+
+async function failToChange(stage: Stage, invite: string): Promise<NonNullable<FrozenAnswers['changing']>> {
+  const { cli, devices } = stage;
+  const backupId = await enrolOwner(cli, invite, ownerNamed('Quiroga'), stateOf(stage, 'changing'));
+  const change = { backupId, contact: 'ask at the mill' };
+  const fault = { path: '/v1/statements', lost: 'request' } as const;
+  const failed = await cli.callLibrary(join(devices, 'changing'), 'changeOwnerContact', change, fault);
+  strictEqual(failed.code, 'TOO_FEW_GUARDIANS', JSON.stringify(failed));
+  return change;
 }
 
 async function openElsewhere(stage: Stage, invite: string): Promise<FrozenAnswers['exposed']> {

@@ -147,6 +147,8 @@ export interface FrozenAnswers {
   readonly erasing: FrozenOwner & { readonly backupId: string };
   /** Her veto has reached no guardian. They have raised the guess limit of that claim. */
   readonly vetoing: { readonly claimId: string; readonly guessLimit: number };
+  /** Her change of contact details to `contact` has reached no guardian. Missing in sets without pending acts. */
+  readonly changing?: { readonly backupId: string; readonly contact: string };
   /** Another device has opened her backup, and she has not answered the warning. */
   readonly exposed: { readonly backupId: string };
 }

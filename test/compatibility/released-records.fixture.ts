@@ -104,7 +104,7 @@ function defineTests(release: Release): void {
 
   if (answers !== undefined)
     describe("with owners' answers", () => {
-      const { erasing, vetoing, exposed } = answers;
+      const { erasing, vetoing, changing, exposed } = answers;
 
       it('still names nobody as her heir', async () => {
         const { policy } = await frozen.cli.run('policy', 'show', ...stateOf('erasing'));
@@ -125,6 +125,17 @@ function defineTests(release: Release): void {
         await frozen.cli.attempt('check-up', ...stateOf('vetoing'));
         expect((await caseOn(frozen, 1, vetoing.claimId)).status).toBe('vetoed');
       });
+
+      if (changing !== undefined)
+        it('still lists her pending change, and delivers it when she asks', async () => {
+          const { pendingActs } = await frozen.cli.run('pending', ...stateOf('changing'));
+          expect(pendingActs).toMatchObject([
+            { type: 'policy', backupId: changing.backupId, reversedBy: 'undoChange' },
+          ]);
+          await frozen.cli.run('pending', `--resend=${pendingActs[0].actId}`, ...stateOf('changing'));
+          const { policy } = await frozen.cli.run('policy', 'show', ...stateOf('changing'));
+          expect(policy.owner.contact).toBe(changing.contact);
+        });
 
       it('still tells her to move her funds', async () => {
         expect((await frozen.cli.attempt('check-up', ...stateOf('exposed'))).exposures).toMatchObject([exposed]);

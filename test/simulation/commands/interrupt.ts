@@ -19,6 +19,9 @@ export async function interrupt(life: Life, cut: Network['cut'], operation: () =
     life.fail('status', 'an operation succeeded although it reached too few guardians');
   } catch (error) {
     if (!(error instanceof TooFewGuardiansError)) throw error;
+    // Whoever has a commit or statement passes it on (promise 10).
+    if (['/v1/enrolments/commit', '/v1/statements'].includes(cut?.path ?? '') && error.isPending !== true)
+      life.fail('status', 'an act that may still take effect was reported as not done');
   } finally {
     network.cut = null;
   }
