@@ -2,7 +2,6 @@
 import {
   claimStatus,
   ClientError,
-  dropClaim,
   openClaim,
   readState,
   type ClientContext,
@@ -26,14 +25,13 @@ export async function openSpellings(context: ClientContext, input: OpenClaimInpu
   const spellings = otherSpellings(input.identity, context.clock.now());
   const opened = [];
   for (const identity of spellings.slice(0, MAX_OTHER_SPELLINGS)) {
-    const { length } = (await readState(context)).claims;
     try {
       const { claimId, words } = await openClaim(context, { ...input, identity });
       opened.push({ claimId, words, identity });
     } catch (error) {
       if (!(error instanceof ClientError)) throw error;
-      for (const { claimId } of (await readState(context)).claims.slice(length)) await dropClaim(context, claimId);
-      terminal.err(`No claim was opened under the spelling ${nameOf(identity)}: ${error.message}\n`);
+      const outcome = error.isPending === true ? 'A claim is pending (see wardkeep pending)' : 'No claim was opened';
+      terminal.err(`${outcome} under the spelling ${nameOf(identity)}: ${error.message}\n`);
     }
   }
   for (const identity of spellings.slice(MAX_OTHER_SPELLINGS))

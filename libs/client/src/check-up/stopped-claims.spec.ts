@@ -6,13 +6,19 @@ const claimId = 'A'.repeat(43);
 const VETO = { claimId, backupId: 'seed', signedAt: 0 };
 const DAY = 86_400_000;
 
-function isStopped(statuses: readonly string[], { vetoes = [VETO], now = DAY, health = {} } = {}): boolean {
+function isStopped(
+  statuses: readonly string[],
+  { vetoes = [VETO], now = DAY, health = {}, isHeard = true } = {},
+): boolean {
   const reports = new Map(statuses.map((status, at) => [at + 1, { status, approvals: 3, releasableAt: null }]));
   const found = {
+    isHeard,
     claims: [{ claimId, backupId: 'seed', kind: 'recovery', reports }],
     backups: [{ backupId: 'seed', ...health }],
   };
-  return stoppedClaims(found as unknown as CheckUpResult, vetoes, { approvalThreshold: 3 }, now).length === 1;
+  return (
+    stoppedClaims(found as unknown as CheckUpResult, vetoes, { guardians: 4, approvalThreshold: 3 }, now).length === 1
+  );
 }
 
 describe('when this device has vetoed a claim', () => {
@@ -21,10 +27,13 @@ describe('when this device has vetoed a claim', () => {
     [['vetoed', 'vetoed', 'vetoed', 'waiting'], true],
     [['released', 'released', 'released', 'vetoed'], true],
     [['vetoed', 'vetoed', 'waiting', 'waiting'], false],
-    [['vetoed', 'vetoed'], false],
-    [['rejected', 'rejected', 'rejected'], false],
+    [['vetoed', 'vetoed'], true],
   ])('calls it stopped if guardians report %j: %s', (statuses, expected) => {
     expect(isStopped(statuses)).toBe(expected);
+  });
+
+  it('calls it stopped if the line has failed since, and the reports are old', () => {
+    expect(isStopped(['waiting', 'waiting', 'waiting'], { isHeard: false })).toBe(true);
   });
 
   it.each([

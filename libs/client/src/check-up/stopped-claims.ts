@@ -13,36 +13,43 @@ export interface StoppedClaim extends Pick<ReportedClaim, 'claimId' | 'kind'> {
   readonly hasOtherItem: boolean;
 }
 
-/** Whether, by one guardian's reports, a veto or a release has ended the claim for all her items. */
-function isStoppedAt(index: number, items: readonly ReportedClaim[]): boolean {
+/** Whether one guardian's reports let the claim go on for one of these items. */
+function isLiveAt(index: number, items: readonly ReportedClaim[]): boolean {
   const own = items.map((item) => ({
     ...item,
     reports: new Map([...item.reports].filter(([each]) => each === index)),
   }));
-  const hasEnded = items.some(({ reports }) => ['vetoed', 'released'].includes(reports.get(index)?.status ?? ''));
-  return hasEnded && liveClaims(own, [], { recoverThreshold: 1 }).length === 0;
+  return liveClaims(own, [], { recoverThreshold: 1 }).length > 0;
 }
 
 /**
- * The claims that q guardians show as stopped; the rest are too few to go on. Guardians report a backup as released also
- * after a veto, so the device's own record counts too, unless its key is reported stolen.
+ * A veto that q guardians have accepted stops its claim, so the device's record counts, also on a line that has failed since.
+ * It does not if its key is reported stolen, if the claim can reach an item without a veto, or if more guardians let the claim go
+ * on than can have missed the veto, as after a restore.
  *
  * @param now - in milliseconds since 1970
  */
 export function stoppedClaims(
-  { claims, backups }: Pick<CheckUpResult, 'claims' | 'backups'>,
+  { claims, backups, isHeard }: Pick<CheckUpResult, 'claims' | 'backups' | 'isHeard'>,
   vetoes: readonly DoneVeto[],
-  { approvalThreshold }: Pick<FederationSize, 'approvalThreshold'>,
+  size: Pick<FederationSize, 'guardians' | 'approvalThreshold'>,
   now: number,
 ): StoppedClaim[] {
-  const counts = ({ backupId, signedAt }: DoneVeto): boolean =>
-    now < signedAt + CONFIRMED_FOR_MS &&
-    !backups.some((each) => each.backupId === backupId && each.overriddenFrom !== undefined);
-  return [...new Set(vetoes.filter(counts).map(({ claimId }) => claimId))].flatMap((claimId) => {
+  const standing = vetoes.filter(
+    ({ backupId, signedAt }) =>
+      now < signedAt + CONFIRMED_FOR_MS &&
+      !backups.some((each) => each.backupId === backupId && each.overriddenFrom !== undefined),
+  );
+  return [...new Set(standing.map(({ claimId }) => claimId))].flatMap((claimId) => {
     const items = claims.filter((each) => each.claimId === claimId);
     const reports = items.flatMap((item) => [...item.reports]);
-    const agreeing = [...new Set(reports.map(([index]) => index))].filter((index) => isStoppedAt(index, items));
-    if (items[0] === undefined || agreeing.length < approvalThreshold) return [];
+    // After a check-up that too few have answered, an app keeps the reports from before the veto.
+    const doubted = items.filter(
+      ({ backupId }) => isHeard || !standing.some((each) => each.claimId === claimId && each.backupId === backupId),
+    );
+    const objecting = [...new Set(reports.map(([index]) => index))].filter((index) => isLiveAt(index, doubted));
+    const tolerated = isHeard ? size.guardians - size.approvalThreshold : 0;
+    if (items[0] === undefined || objecting.length > tolerated) return [];
     return { claimId, kind: items[0].kind, hasOtherItem: reports.some(([, { otherItem }]) => otherItem !== undefined) };
   });
 }

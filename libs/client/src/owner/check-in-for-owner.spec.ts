@@ -54,11 +54,12 @@ describe('when a check-in fails', () => {
     expect(await lastSignOfLife()).toBe(before);
   });
 
-  it('counts, and is resent, if one guardian has it', async () => {
+  it('is pending, and is resent, if one guardian has it', async () => {
     let sent = 0;
     await failOn(({ body }) => JSON.stringify(body ?? '').includes(first) && ++sent > 1);
-    const at = await lastSignOfLife();
-    expect((await checkInForOwner(device(), [first])).at).toBe(at);
+    const [pending] = (await deviceOverview(device())).pendingActs;
+    expect((await checkInForOwner(device(), [first])).at).toBe(pending!.signedAt);
+    expect(await lastSignOfLife()).toBe(pending!.signedAt);
   });
 
   it('keeps an accepted one that it was resending', async () => {

@@ -91,6 +91,27 @@ const stricter = (backupId: BackupId): client.PolicyChange => ({
   plan: { ...EMPTY_PLAN, owner: { ...EMPTY_PLAN.owner, mail: 'anna@example.org' } },
 });
 
+/** A copy of the device fails to act, so that the device itself is still stale when it has the pending act. */
+async function leavePending(
+  device: client.ClientContext,
+  act: (offline: client.ClientContext) => Promise<unknown>,
+): Promise<string> {
+  const copy = deviceOf(
+    client.memoryStore((await device.store.load())!),
+    inMemoryNodes(founding).transport,
+    drop(() => true),
+  );
+  await expect(act(copy)).rejects.toMatchObject({ isPending: true });
+  const { pendingActs } = await client.readState(copy);
+  const state = await client.changeState(device, (old) => ({ ...old, pendingActs }));
+  return client.pendingActsOf(state)[0]!.actId;
+}
+
+const resendDeletion = async (device: client.ClientContext, backupId: BackupId) =>
+  client.resendAct(device, await leavePending(device, (offline) => client.deleteBackup(offline, backupId)));
+const undoPendingChange = async (device: client.ClientContext, backupId: BackupId) =>
+  client.undoChange(device, await leavePending(device, (offline) => client.changePolicy(offline, stricter(backupId))));
+
 type Row = readonly [
   name: OperationName,
   /** Where the newcomer must be asked. */
@@ -107,6 +128,8 @@ const OWNER: readonly Row[] = [
   ['checkInForOwner', 'carry', (device, backupId) => client.checkInForOwner(device, [backupId]), []],
   ['veto', 'carry', (device, backupId) => client.veto(device, { claimId: OTHER_CLAIM, backupId }), []],
   ['deleteBackup', 'carry', (device, backupId) => client.deleteBackup(device, backupId), []],
+  ['resendAct', 'carry', resendDeletion, []],
+  ['undoChange', 'carry', undoPendingChange, []],
   [
     'requestErasure',
     'carry',

@@ -1,8 +1,8 @@
 import { Alert, Button, Stack, Text } from '@mantine/core';
 import { useQueryClient } from '@tanstack/react-query';
 import type { BrowserClient, CallOptions, DeviceOverview } from '@wardkeep/client/browser';
-import type { PendingAct } from '@wardkeep/client/internal';
-import { ErrorNotice, Icon, useFormat } from '@wardkeep/ui';
+import { RefusedError, TooFewGuardiansError, type PendingAct } from '@wardkeep/client/internal';
+import { ErrorNotice, Icon, isPendingError, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
@@ -68,20 +68,23 @@ function PendingCard({ act, overview, isBusy, onChoose }: PendingCardProps): Rea
 export function PendingActs({ only }: { readonly only?: (act: PendingAct) => boolean }): React.JSX.Element | null {
   const { t } = useTranslation('later');
   const queries = useQueryClient();
-  const overview = useOverview().data;
+  const { data: overview, isFetching } = useOverview();
   const task = useTask();
-  const [done, setDone] = useState<Remedy | null>(null);
+  const [chosen, setChosen] = useState<Remedy | null>(null);
   // Every act is stored while it is on its way, and is not worth a notice until its call has failed.
   const isSending = useIsTaskRunning() && !task.isRunning;
-  if (overview === undefined || isSending) return null;
+  const [isHidden, setHidden] = useState(false);
+  if (isSending !== isHidden && (isSending || !isFetching)) setHidden(isSending);
+  if (overview === undefined || isHidden) return null;
   const choose = (act: PendingAct, remedy: Remedy): void => {
-    setDone(null);
+    setChosen(remedy);
     void task.run(async (client, options) => {
       await perform(client, remedy, act, options);
-      setDone(remedy);
       void queries.invalidateQueries();
     });
   };
+  const wasAnswered = task.error instanceof RefusedError || task.error instanceof TooFewGuardiansError;
+  const isRefused = chosen === 'resend' && wasAnswered && !isPendingError(task.error);
   const acts = overview.pendingActs.filter((act) => act.type !== 'veto' && (only?.(act) ?? true));
   return (
     <>
@@ -93,10 +96,11 @@ export function PendingActs({ only }: { readonly only?: (act: PendingAct) => boo
           onChoose={(remedy) => choose(act, remedy)}
         />
       ))}
+      {isRefused ? <Text fw={600}>{t('pending.refused')}</Text> : null}
       <ErrorNotice error={task.error} />
-      {done === null ? null : (
+      {chosen === null || task.isRunning || task.error !== null ? null : (
         <Alert color="ward" role="status" icon={<Icon name="check" />}>
-          {t(done === 'resend' ? 'pending.confirmed' : 'pending.reversed')}
+          {t(chosen === 'resend' ? 'pending.confirmed' : 'pending.reversed')}
         </Alert>
       )}
     </>

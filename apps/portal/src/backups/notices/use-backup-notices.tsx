@@ -45,7 +45,8 @@ export function useBackupNotices(federations: readonly FederationView[], overvie
     const withoutSpare = itemsOf(checked, overview).filter(({ state }) => state === 'noSpare');
     const onVeto = (isVoid: boolean): void => setVetoVoid((before) => ({ ...before, [id]: isVoid }));
     const sent = [...overview.vetoes, ...overview.pendingActs.filter(({ type }) => type === 'veto')];
-    const stopped = found === undefined ? [] : stoppedClaims(found, overview.vetoes, federation.size, now);
+    const stopped =
+      found === undefined || isVetoVoid[id] === true ? [] : stoppedClaims(found, overview.vetoes, federation.size, now);
     const running = (found?.claims ?? []).filter((claim) => stopped.every(({ claimId }) => claimId !== claim.claimId));
     const claims = liveClaims(running, overview.claims, federation.size).map((claim): Notice => ({
       kind: claim.isOwn ? 'ownClaim' : claim.kind,
