@@ -31,7 +31,7 @@ afterAll(async () => {
 
 it('keeps a new address pending, and offers to go back', async () => {
   await steps.goToPath(page, `/backups/${backupId}/warnings`);
-  await page.locator('input[type=email]').fill('new@example.org');
+  await page.locator('input[inputmode=email]').fill('new@example.org');
   await page.locator('button[type=submit]').click();
   await expect(page.getByText('can still take effect')).toBeVisible();
   await page.reload();

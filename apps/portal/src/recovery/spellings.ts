@@ -21,24 +21,10 @@ export function claimsBeside(
   );
 }
 
-/** Opens a recovery under each spelling. One that no guardian accepts is forgotten, so that it is offered again. */
+/** Opens a recovery under each spelling. One that every guardian refuses is not kept, so it is offered again. */
 export async function openSpellings(
   spellings: readonly IdentityInput[],
   shared: Pick<OpenClaimInput, 'federationId' | 'contact'>,
 ): Promise<void> {
-  const client = portalClient();
-  const listIds = async () => (await client.overview()).claims.map(({ claimId }) => claimId);
-  for (const identity of spellings) {
-    const before = await listIds();
-    try {
-      await client.openClaim({ ...shared, identity });
-    } catch (error) {
-      // Another tab may have opened a claim meanwhile, so the name must fit too.
-      for (const { claimId, sent } of (await client.overview()).claims) {
-        const isThis = sent?.identity.surname === identity.surname && sent.identity.givenNames === identity.givenNames;
-        if (isThis && !before.includes(claimId)) await client.dropClaim(claimId);
-      }
-      throw error;
-    }
-  }
+  for (const identity of spellings) await portalClient().openClaim({ ...shared, identity });
 }

@@ -3,22 +3,16 @@ import type { CheckUpResult } from '../owner/health/result.js';
 import { stoppedClaims } from './stopped-claims.js';
 
 const claimId = 'A'.repeat(43);
-const VETO = { claimId, backupId: 'seed', signedAt: 0 };
-const DAY = 86_400_000;
+const VETO = { claimId, backupId: 'seed', signedAt: 0, isRecent: true };
 
-function isStopped(
-  statuses: readonly string[],
-  { vetoes = [VETO], now = DAY, health = {}, isHeard = true } = {},
-): boolean {
+function isStopped(statuses: readonly string[], { vetoes = [VETO], health = {}, isHeard = true } = {}): boolean {
   const reports = new Map(statuses.map((status, at) => [at + 1, { status, approvals: 3, releasableAt: null }]));
   const found = {
     isHeard,
     claims: [{ claimId, backupId: 'seed', kind: 'recovery', reports }],
     backups: [{ backupId: 'seed', ...health }],
   };
-  return (
-    stoppedClaims(found as unknown as CheckUpResult, vetoes, { guardians: 4, approvalThreshold: 3 }, now).length === 1
-  );
+  return stoppedClaims(found as unknown as CheckUpResult, vetoes, { guardians: 4, approvalThreshold: 3 }).length === 1;
 }
 
 describe('when this device has vetoed a claim', () => {
@@ -38,7 +32,7 @@ describe('when this device has vetoed a claim', () => {
 
   it.each([
     ['for a veto that it has not made', { vetoes: [] }],
-    ['after a week', { now: 7 * DAY }],
+    ['after a week', { vetoes: [{ ...VETO, isRecent: false }] }],
     ['if its key is reported stolen', { health: { overriddenFrom: 5 } }],
   ])('confirms nothing %s', (_name, circumstances) => {
     expect(isStopped(['released', 'released', 'released'], circumstances)).toBe(false);

@@ -4,9 +4,6 @@ import type { CheckUpResult, ReportedClaim } from '../owner/health/result.js';
 import type { DoneVeto } from '../owner/veto.js';
 import { liveClaims } from './seen-claims.js';
 
-/** A veto is confirmed for this long after its signing, in milliseconds. */
-const CONFIRMED_FOR_MS = 7 * 86_400_000;
-
 /** A claim that this device has lately vetoed, and that can open nothing more. */
 export interface StoppedClaim extends Pick<ReportedClaim, 'claimId' | 'kind'> {
   /** Whether it could also reach an item that a former device holds. */
@@ -26,19 +23,15 @@ function isLiveAt(index: number, items: readonly ReportedClaim[]): boolean {
  * A veto that q guardians have accepted stops its claim, so the device's record counts, also on a line that has failed since.
  * It does not if its key is reported stolen, if the claim can reach an item without a veto, or if more guardians let the claim go
  * on than can have missed the veto, as after a restore.
- *
- * @param now - in milliseconds since 1970
  */
 export function stoppedClaims(
   { claims, backups, isHeard }: Pick<CheckUpResult, 'claims' | 'backups' | 'isHeard'>,
   vetoes: readonly DoneVeto[],
   size: Pick<FederationSize, 'guardians' | 'approvalThreshold'>,
-  now: number,
 ): StoppedClaim[] {
   const standing = vetoes.filter(
-    ({ backupId, signedAt }) =>
-      now < signedAt + CONFIRMED_FOR_MS &&
-      !backups.some((each) => each.backupId === backupId && each.overriddenFrom !== undefined),
+    ({ backupId, isRecent }) =>
+      isRecent && !backups.some((each) => each.backupId === backupId && each.overriddenFrom !== undefined),
   );
   return [...new Set(standing.map(({ claimId }) => claimId))].flatMap((claimId) => {
     const items = claims.filter((each) => each.claimId === claimId);

@@ -52,7 +52,7 @@ export interface DeviceOverview {
   readonly exposures: readonly Exposure[];
   /** What she has signed and sent, and too few guardians have confirmed. */
   readonly pendingActs: readonly PendingAct[];
-  /** Her recent vetoes that guardians have accepted. */
+  /** Her vetoes that guardians have accepted. */
   readonly vetoes: readonly DoneVeto[];
 }
 
@@ -172,7 +172,7 @@ export async function deviceOverview(context: ClientContext): Promise<DeviceOver
     federations,
     exposures,
     pendingActs: pendingActsOf(state),
-    vetoes: doneVetoesOf(state),
+    vetoes: doneVetoesOf(context, state),
     backups: await Promise.all(
       state.backups.map(async (backup) => ({
         ...backupOverview(backup, membershipOf(backup)),

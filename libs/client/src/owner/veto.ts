@@ -137,13 +137,22 @@ export interface DoneVeto {
   readonly backupId: string;
   /** In milliseconds since 1970. */
   readonly signedAt: number;
+  /** Whether it is less than a week old, by the guardians' time. */
+  readonly isRecent: boolean;
 }
 
-export const doneVetoesOf = (state: DeviceState): DoneVeto[] =>
+const RECENT_MS = 7 * 86_400_000;
+
+export const doneVetoesOf = (context: ClientContext, state: DeviceState): DoneVeto[] =>
   state.federations
     .flatMap(({ federationId }) => storedVetoesOf(state, federationId))
     .filter(({ id }) => findActs(state, { actId: id }).length === 0)
-    .map(({ body: { claimId, backupId, issuedAt } }) => ({ claimId, backupId, signedAt: issuedAt }));
+    .map(({ body }) => ({
+      claimId: body.claimId,
+      backupId: body.backupId,
+      signedAt: body.issuedAt,
+      isRecent: federationTime(context, body) < body.issuedAt + RECENT_MS,
+    }));
 
 /** Sends the pending vetoes once more. Those that fail again stay pending, which is how the failure is reported. */
 export async function resendPendingVetoes(context: ClientContext, federationId?: FederationId): Promise<void> {

@@ -1,7 +1,7 @@
 /** What "My backups" says above its list about each federation's backups. */
 import type { DeviceOverview, FederationView } from '@wardkeep/client/browser';
 import { haveOtherKeys, liveClaims, stoppedClaims } from '@wardkeep/client/internal';
-import { ErrorNotice, useNow } from '@wardkeep/ui';
+import { ErrorNotice } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useSearchParams } from 'react-router';
 import { WindingDownNotice } from '../../shell/winding-down-notice.js';
@@ -22,7 +22,6 @@ import { VetoFromWarning } from './veto-from-warning.js';
 export function useBackupNotices(federations: readonly FederationView[], overview: DeviceOverview): Notice[] {
   // A veto without effect shows that this device is blocked, before a check-up does.
   const [isVetoVoid, setVetoVoid] = useState<Readonly<Partial<Record<string, boolean>>>>({});
-  const now = useNow(60_000);
   const [lastVeto] = overview.vetoes.toSorted((a, b) => b.signedAt - a.signedAt);
   const linked = useSearchParams()[0].get('claim');
   const results = useChecked(federations);
@@ -46,7 +45,7 @@ export function useBackupNotices(federations: readonly FederationView[], overvie
     const onVeto = (isVoid: boolean): void => setVetoVoid((before) => ({ ...before, [id]: isVoid }));
     const sent = [...overview.vetoes, ...overview.pendingActs.filter(({ type }) => type === 'veto')];
     const stopped =
-      found === undefined || isVetoVoid[id] === true ? [] : stoppedClaims(found, overview.vetoes, federation.size, now);
+      found === undefined || isVetoVoid[id] === true ? [] : stoppedClaims(found, overview.vetoes, federation.size);
     const running = (found?.claims ?? []).filter((claim) => stopped.every(({ claimId }) => claimId !== claim.claimId));
     const claims = liveClaims(running, overview.claims, federation.size).map((claim): Notice => ({
       kind: claim.isOwn ? 'ownClaim' : claim.kind,
