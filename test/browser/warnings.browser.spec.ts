@@ -132,7 +132,13 @@ describe('when an owner types an e-mail address while protecting a secret', () =
     await press('Send me a code');
     await expectText(/^Sent by Guardian 2/);
     await reviewer.look(page, 'mail-offer');
-    const mail = inbox.mails.find(({ to }) => to === 'bea@example.org');
+    await page.reload();
+    await expectText('You asked for a code.');
+    await reviewer.look(page, 'mail-reloaded');
+    await press('Send the code again');
+    await expectText(/^Sent by Guardian 2/);
+    const [mail, ...later] = inbox.mails.filter(({ to }) => to === 'bea@example.org');
+    expect(later).toHaveLength(1);
     await page.getByLabel('Code from the email').fill(/\d{6}/.exec(mail?.subject ?? '')?.[0] ?? '');
     await press('Confirm');
     await expectText('Email warnings are on');

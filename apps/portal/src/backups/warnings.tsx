@@ -1,4 +1,4 @@
-import { Alert, Button, Stack, Text, TextInput } from '@mantine/core';
+import { Alert, Button, Group, Stack, Text, TextInput } from '@mantine/core';
 import type { BackupHealth } from '@wardkeep/client/internal';
 import type { BackupOverview, FederationView } from '@wardkeep/client/browser';
 import { ErrorNotice, Form, Icon } from '@wardkeep/ui';
@@ -9,7 +9,7 @@ import { useTask } from '../device/use-task.js';
 import { warningStateOf } from './warning-state.js';
 
 interface ConfirmMailProps {
-  readonly backup: Pick<BackupOverview, 'backupId' | 'federationId'>;
+  readonly backup: Pick<BackupOverview, 'backupId' | 'federationId' | 'mail'>;
   readonly federation: FederationView;
 }
 
@@ -19,14 +19,16 @@ export function ConfirmMail({ backup, federation }: ConfirmMailProps): React.JSX
   const task = useTask();
   const [sender, setSender] = useState<string | null>(null);
   const [code, setCode] = useState('');
-  const [fault, setFault] = useState<'unsent' | 'wrong' | null>(null);
+  const [fault, setFault] = useState<'unsent' | 'tooMany' | 'wrong' | null>(null);
   const { backupId, federationId } = backup;
+  const awaitsCode = backup.mail?.awaitsCode === true;
   const send = (): void => {
     void task.run(async (client, options) => {
-      const { guardian } = await client.sendMailCode(backupId, federationId, options);
-      const found = federation.guardians.find(({ index }) => index === guardian);
-      setSender(found?.name ?? null);
-      setFault(found === undefined ? 'unsent' : null);
+      setSender(null);
+      setFault(null);
+      const { guardian, results } = await client.sendMailCode(backupId, federationId, options);
+      setSender(federation.guardians.find(({ index }) => index === guardian)?.name ?? null);
+      if (guardian === null) setFault([...results.values()].includes('too-many') ? 'tooMany' : 'unsent');
     });
   };
   const confirm = (): void => {
@@ -35,29 +37,31 @@ export function ConfirmMail({ backup, federation }: ConfirmMailProps): React.JSX
     });
   };
   return (
-    <Form
-      onSubmit={() => {
-        if (sender === null) send();
-        else confirm();
-      }}
-    >
+    <Form onSubmit={awaitsCode ? confirm : send}>
       <Stack gap="sm" align="flex-start">
-        {sender === null ? null : (
+        {awaitsCode ? (
           <TextInput
             label={t('family.mail.code')}
-            description={t('family.mail.sent', { name: sender })}
+            description={sender === null ? t('family.mail.asked') : t('family.mail.sent', { name: sender })}
             error={fault === 'wrong' ? t('family.mail.wrong') : null}
             inputMode="numeric"
             autoComplete="one-time-code"
             value={code}
             onChange={(event) => setCode(event.currentTarget.value)}
           />
-        )}
-        {fault === 'unsent' ? <span role="status">{t('family.mail.unsent')}</span> : null}
+        ) : null}
+        {fault === null || fault === 'wrong' ? null : <span role="status">{t(`family.mail.${fault}`)}</span>}
         <ErrorNotice error={task.error} />
-        <Button type="submit" variant="light" loading={task.isRunning} disabled={sender !== null && code.trim() === ''}>
-          {t(sender === null ? 'family.mail.send' : 'family.mail.confirm')}
-        </Button>
+        <Group gap="sm">
+          <Button type="submit" variant="light" loading={task.isRunning} disabled={awaitsCode && code.trim() === ''}>
+            {t(awaitsCode ? 'family.mail.confirm' : 'family.mail.send')}
+          </Button>
+          {awaitsCode ? (
+            <Button variant="default" disabled={task.isRunning} onClick={send}>
+              {t('family.mail.again')}
+            </Button>
+          ) : null}
+        </Group>
       </Stack>
     </Form>
   );

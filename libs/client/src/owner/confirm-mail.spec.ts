@@ -72,6 +72,27 @@ describe('when an owner has given a mail address', () => {
     expect(await mailStatus()).toEqual({ address: 'other@example.org', isConfirmed: false });
   });
 
+  it('awaits the code until it is typed, and keeps it valid if she asks again, also in vain', async () => {
+    await setMail('anna@example.org');
+    await sendMailCode(device, backupId);
+    await sendMailCode(device, backupId);
+    results = ['off', 'too-many', 'too-many'];
+    await sendMailCode(device, backupId);
+    expect([mailed[1], await mailStatus()]).toMatchObject([mailed[0], { awaitsCode: true }]);
+    await confirmMail(device, mailed[0]!);
+    expect(await mailStatus()).toEqual({ address: 'anna@example.org', isConfirmed: true });
+  });
+
+  it.each([
+    ['refused', undefined],
+    ['down', true],
+  ] as const)('awaits a code only if a guardian may have sent it: %s', async (result, awaitsCode) => {
+    results = ['off', result, 'off'];
+    await setMail('anna@example.org');
+    await sendMailCode(device, backupId);
+    expect((await mailStatus())?.awaitsCode).toBe(awaitsCode);
+  });
+
   it("reports each guardian's result if none can mail a code", async () => {
     results = ['off', 'down', 'too-many'];
     await setMail('anna@example.org');

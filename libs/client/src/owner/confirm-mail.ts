@@ -9,6 +9,8 @@ export interface OwnMail {
   readonly address: string;
   /** True once the owner has typed, on this device, a code sent to this address. */
   readonly isConfirmed: boolean;
+  /** Set while a code that she has asked for may arrive, or has not been typed in. */
+  readonly awaitsCode?: true;
   /** True if the address is only in the contact text. `changeOwnerContact` makes it explicit. */
   readonly isFromContact?: boolean;
 }
@@ -21,7 +23,12 @@ export async function mailOf(state: DeviceState, backup: StoredBackup): Promise<
   if (address === null) return null;
   const known = state.mails.find((mail) => mail.address === address);
   const isConfirmed = known !== undefined && known.confirmedAt !== null;
-  return { address, isConfirmed, ...(plan.owner.mail === null ? { isFromContact: true } : {}) };
+  return {
+    address,
+    isConfirmed,
+    ...(typeof known?.code === 'string' && { awaitsCode: true }),
+    ...(plan.owner.mail === null && { isFromContact: true }),
+  };
 }
 
 /**

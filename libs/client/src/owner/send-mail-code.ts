@@ -10,7 +10,14 @@ import {
   type MailCodeResult,
 } from '@wardkeep/protocol/internal';
 import { acrossEpochs } from '../core/across-epochs.js';
-import { type ClientContext, InputError, ClientError, type JoinedFederation, changeState } from '../core/index.js';
+import {
+  type ClientContext,
+  InputError,
+  ClientError,
+  type JoinedFederation,
+  changeState,
+  readState,
+} from '../core/index.js';
 import { sendCheckUp } from './health/request.js';
 import type { DeviceOwnerKey } from './owner-key.js';
 import { openOwnBackup } from './owner-statement.js';
@@ -60,8 +67,9 @@ async function requestMailCode(
 }
 
 /**
- * Has a guardian mail a new code to the owner's warning address. Guardians are tried in turn until one sends it. The
- * code is stored on the device for {@link confirmMail}.
+ * Has a guardian mail a code to the owner's warning address. Guardians are tried in turn until one sends it. The
+ * code is stored on the device for {@link confirmMail}. Until she confirms it, another call sends the same code, so that
+ * a mail that arrives late still works.
  *
  * @example
  * ```ts
@@ -80,13 +88,10 @@ export async function sendMailCode(
   const { federation, owner, stored } = await openOwnBackup(context, backupId, federationId);
   const address = findOwnerMail((await readPlan(stored, owner)) ?? EMPTY_PLAN);
   if (address === null) throw new InputError('INPUT_INVALID', 'the owner has no mail address for this backup');
-  const code = makeCode(context.rng);
-  await changeState(context, (state) => {
-    const { mails } = state;
-    const confirmedAt = mails.find((mail) => mail.address === address)?.confirmedAt ?? null;
-    const others = mails.filter((mail) => mail.address !== address);
-    return { ...state, mails: [...others, { address, code, confirmedAt }].slice(-MAX_MAIL_ADDRESSES) };
-  });
+  const earlier = (await readState(context)).mails.find((mail) => mail.address === address)?.code ?? null;
+  const code = earlier ?? makeCode(context.rng);
+  // Stored first, because a phone may close the page while she looks for the mail.
+  await saveCode(context, address, code);
   const mailCode = { policyId: parseEnvelopeOf(stored.policy, 'policy').id, code };
   const sent = await acrossEpochs(
     context,
@@ -94,5 +99,17 @@ export async function sendMailCode(
     (current) => requestMailCode(context, current, owner, mailCode),
     ({ guardian }) => guardian === null,
   );
+  // A guardian that did not respond may have sent it.
+  const mayArrive = [...sent.results.values()].some((result) => result === 'sent' || result === null);
+  if (earlier === null && !mayArrive) await saveCode(context, address, null);
   return { address, ...sent };
+}
+
+async function saveCode(context: ClientContext, address: string, code: string | null): Promise<void> {
+  await changeState(context, (state) => {
+    const { mails } = state;
+    const confirmedAt = mails.find((mail) => mail.address === address)?.confirmedAt ?? null;
+    const others = mails.filter((mail) => mail.address !== address);
+    return { ...state, mails: [...others, { address, code, confirmedAt }].slice(-MAX_MAIL_ADDRESSES) };
+  });
 }
