@@ -52,6 +52,8 @@ export * from './core/transport.js';
 export * from './device/export-state.js';
 export * from './device/move.js';
 export * from './device/federation-view.js';
+export * from './device/silence.js';
+export * from './device/tasks.js';
 export * from './device/unrestored.js';
 export * from './device/views.js';
 export * from './executor/estate-record.js';

@@ -3,8 +3,12 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import {
   checkUp,
   claimStatus,
+  deleteBackup,
+  deviceOverview,
   dropClaim,
+  finishEnrolments,
   finishRecovery,
+  listTasks,
   readState,
   recover,
   type ClientContext,
@@ -80,6 +84,57 @@ describe('when a device takes over one of two backups', () => {
     expect(await claimStatus(device)).toMatchObject({ status: 'released', isFinished: true });
     expect(await failureOf(open(first, first.memorable))).toBe('InputError NOT_CLAIMED');
     expect((await checkUp(device)).backups).toMatchObject([{ isRecoverable: true }, { isRecoverable: true }]);
+  });
+});
+
+describe('when a recovery has brought everything back', () => {
+  const tasksOn = async (device: ClientContext) =>
+    listTasks(await deviceOverview(device), Date.now()).map(({ kind }) => kind);
+
+  it('ends in the next check-up if guardians were off when she saved the secret', async () => {
+    const person = await enrolPerson(federation);
+    const { device } = await approved(person);
+    const opened = await recover(device, person);
+    expect(await finishRecovery(faulty(device, drop('/v1/')), opened)).toBe(false);
+    await checkUp(faulty(device, drop('/v1/')));
+    expect(await tasksOn(device)).toEqual(['claim']);
+    await checkUp(device);
+    expect([await tasksOn(device), (await claimStatus(device)).isFinished]).toEqual([[], true]);
+  });
+
+  it('ends once a guardian that held up the renewal is back, but not before she has saved the secret', async () => {
+    const person = await enrolPerson(federation);
+    const { device } = await approved(person);
+    const withoutThird = faulty(device, drop(federation.at(3).url));
+    const opened = await recover(withoutThird, person);
+    await checkUp(withoutThird);
+    expect(await tasksOn(device)).toContain('claim');
+    await finishRecovery(withoutThird, opened);
+    await finishEnrolments(device);
+    await checkUp(device);
+    expect(await tasksOn(device)).toEqual([]);
+  });
+
+  it('is no task for the sake of a backup that was deleted before, which she can still choose', async () => {
+    const person = await enrolPerson(federation);
+    const deleted = await enrolPerson(federation, { ...person, seed: 'an old seed' });
+    await deleteBackup(person.device, deleted.backupId);
+    const { device } = await approved(person);
+    await finishRecovery(device, await recover(device, { ...person, backup: person.backupId }));
+    expect(await tasksOn(device)).toEqual(['restored']);
+    const opened = await recover(device, { ...person, backup: deleted.backupId });
+    expect([textOf(opened.secrets), await tasksOn(device)]).toEqual([deleted.seed, ['claim']]);
+    expect([await finishRecovery(device, opened), await tasksOn(device)]).toEqual([true, []]);
+  });
+
+  it('stays a task for a backup that was deleted after the claim, perhaps by a thief', async () => {
+    const person = await enrolPerson(federation);
+    const deleted = await enrolPerson(federation, { ...person, seed: 'another seed' });
+    const { device } = await approved(person);
+    await deleteBackup(person.device, deleted.backupId);
+    await finishRecovery(device, await recover(device, { ...person, backup: person.backupId }));
+    await checkUp(device);
+    expect(await tasksOn(device)).toEqual(['claim']);
   });
 });
 

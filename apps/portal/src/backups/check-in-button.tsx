@@ -1,13 +1,12 @@
 import { Alert, Button, Stack } from '@mantine/core';
 import { useQueryClient } from '@tanstack/react-query';
-import type { CheckUpResult } from '@wardkeep/client/internal';
+import { type CheckUpResult, silenceOver } from '@wardkeep/client/internal';
 import type { BackupOverview, FederationView } from '@wardkeep/client/browser';
 import { Hint, Icon, useFormat, useNow } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useOverview } from '../device/use-overview.js';
 import { useTask } from '../device/use-task.js';
-import { silenceOver } from '../inheritance/plan/silence.js';
 import { withOwnerName } from './enrolment/enrolled-identity.js';
 import { lastActivity } from './group-by-owner.js';
 import { TooFewNotice } from './too-few-notice.js';

@@ -1,12 +1,13 @@
 import { Anchor, Stack, Text } from '@mantine/core';
+import { listTasks, type Task } from '@wardkeep/client/internal';
 import { ErrorNotice, Page, useFormat, useNow, Boundary } from '@wardkeep/ui';
-import { type ComponentProps, lazy, useEffect, useState } from 'react';
+import { lazy, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { useOverview } from '../device/use-overview.js';
 import { ActionLink } from './action-link.js';
 import { MAIN_ACTIONS } from './main-actions.js';
-import { nextSteps } from './next-steps.js';
+import { routeOf } from './task-route.js';
 
 // Loaded only for a device that needs them, to keep a new visitor's first load small.
 const Kept = lazy(() => import('../offline-copy/kept.js'));
@@ -19,17 +20,26 @@ const StorageWarning = lazy(async () => ({ default: (await import('../shell/stor
 const TEXTS: Readonly<Partial<Record<string, string>>> = {
   checkUp: 'start.nextCheckUp',
   review: 'start.nextReview',
+  restored: 'start.nextRestored',
 };
 
-/** @param claimId - set if the task is a recovery that has restored some items */
-function TaskLink({
-  claimId,
-  ...task
-}: ComponentProps<typeof ActionLink> & { readonly claimId: string | undefined }): React.JSX.Element {
-  if (claimId === undefined) return <ActionLink {...task} />;
+/** @param isHalfway - whether the task is a recovery that has restored some items */
+function TaskLink({ task, isHalfway }: { readonly task: Task; readonly isHalfway: boolean }): React.JSX.Element {
+  const { t } = useTranslation();
+  const format = useFormat();
+  const now = useNow();
+  const { kind, id, label, since } = task;
+  const words = {
+    to: routeOf(task),
+    title: t(`start.next.${kind}`),
+    text: t(TEXTS[kind] ?? 'start.nextText', { label, since: format.relative(since, now) }),
+  };
+  if (kind === 'restored') return <ActionLink {...words} icon="check" />;
+  const link = { ...words, icon: 'clock', tone: 'task' } as const;
+  if (!isHalfway) return <ActionLink {...link} />;
   return (
-    <Boundary fallback={<ActionLink {...task} />}>
-      <RecoveryLink {...task} claimId={claimId} />
+    <Boundary fallback={<ActionLink {...link} />}>
+      <RecoveryLink {...link} claimId={id} />
     </Boundary>
   );
 }
@@ -37,19 +47,19 @@ function TaskLink({
 /** The main actions, preceded by this device's warnings and pending tasks. */
 export function StartPage(): React.JSX.Element {
   const { t } = useTranslation();
-  const format = useFormat();
   const now = useNow();
   const overview = useOverview();
   const [isCopyShown, setCopyShown] = useState(false);
-  const steps = overview.data === undefined ? [] : nextSteps(overview.data, now);
+  const steps = overview.data === undefined ? [] : listTasks(overview.data, now);
+  const due = steps.filter(({ kind }) => kind !== 'restored').length;
   const { backups = [], claims = [], joins = [] } = overview.data ?? {};
   // The notice stays after the last act is settled, to say so.
   const [hasHadPending, setHadPending] = useState(false);
   if (!hasHadPending && (overview.data?.pendingActs.length ?? 0) > 0) setHadPending(true);
   useEffect(() => {
     // The badge stays on an installed portal's icon until the next start.
-    if ('setAppBadge' in navigator) void navigator.setAppBadge(steps.length).catch(() => undefined);
-  }, [steps.length]);
+    if ('setAppBadge' in navigator) void navigator.setAppBadge(due).catch(() => undefined);
+  }, [due]);
   return (
     <Page title={t('start.title')} text={t('start.text')}>
       <ErrorNotice error={overview.error} />
@@ -66,20 +76,11 @@ export function StartPage(): React.JSX.Element {
       {steps.length === 0 ? null : (
         <section aria-label={t('start.goOn')}>
           <ul className="portal-doors">
-            {steps.map(({ kind, to, label, since }) => (
+            {steps.map((task) => (
               <TaskLink
-                key={`${kind} ${to} ${label}`}
-                to={to}
-                claimId={
-                  claims.find(({ claimId, isPartlyRestored }) => isPartlyRestored && to.endsWith(claimId))?.claimId
-                }
-                icon="clock"
-                tone="task"
-                title={t(`start.next.${kind}`)}
-                text={t(TEXTS[kind] ?? 'start.nextText', {
-                  label,
-                  since: format.relative(since, now),
-                })}
+                key={`${task.kind} ${task.id}`}
+                task={task}
+                isHalfway={claims.some(({ claimId, isPartlyRestored }) => isPartlyRestored && claimId === task.id)}
               />
             ))}
           </ul>

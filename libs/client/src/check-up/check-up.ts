@@ -12,7 +12,7 @@ import {
 import { reportedCorrection, federationTime } from '../core/clock-correction.js';
 import { eraseLeftoverBlinds } from '../claimant/claim/erased-secrets.js';
 import { confirmTakeOvers } from '../claimant/recovery/confirm-take-overs.js';
-import { resumeWills } from '../claimant/wills/resume-wills.js';
+import { resumeRecoveries } from '../claimant/resume-recoveries.js';
 import { awaitedIn } from '../core/awaited-guardians.js';
 import { acrossEpochs } from '../core/across-epochs.js';
 import {
@@ -72,7 +72,7 @@ export async function checkUp(context: ClientContext, federationId?: FederationI
   const known = await openFederation(context, federationId);
   await eraseLeftoverBlinds(context);
   await confirmTakeOvers(context, known);
-  await resumeWills(context, known.federationId);
+  await resumeRecoveries(context, known.federationId);
   const asked = await acrossEpochs(
     context,
     known,

@@ -1,13 +1,10 @@
 /** Erases what a recovery has left on the device. */
 import { cryptoReady } from '@wardkeep/crypto/internal';
-import { isReached } from '@wardkeep/protocol/internal';
-import { federationTime } from '../core/clock-correction.js';
-import { changeState, type ClientContext, type DeviceState, readState, type StoredClaim } from '../core/index.js';
+import { changeState, type ClientContext, type StoredClaim } from '../core/index.js';
 import { getStoredClaim, loadClaim, type OpenedClaim } from './claim/claim-session.js';
 import { eraseBlinds, isFinished, isRecovery, takeOversOf } from './claim/erased-secrets.js';
-import { queryClaim } from './claim/query-claim.js';
-import { idsOfNewKeys } from './claim/restore-progress.js';
-import { isRenewed } from './recovery/take-over.js';
+import { queryClaim, type QueriedClaim } from './claim/query-claim.js';
+import { findRemainder, isSettled } from './claim/remainder.js';
 
 /** Input to {@link finishRecovery}. The backup's ids are those that `recover` returned. */
 export interface FinishRecoveryInput {
@@ -22,7 +19,8 @@ export interface FinishRecoveryInput {
  * device could test memorable information offline.
  *
  * It also erases the claim's session keys, if q guardians confirm that the claim has no other backup to open, and all that
- * it opened are saved and rotated. While a will waits they stay, and the `checkUp` after its take-over erases them. An inheritance claim is left as it is.
+ * it opened are saved and rotated. If a will still waits or a guardian is off, a later `checkUp` erases them. They stay for as long
+ * as the claim can bring back an item that was deleted before it. An inheritance claim is left as it is.
  *
  * @example
  * ```ts
@@ -45,52 +43,39 @@ export async function finishRecovery(context: ClientContext, input: FinishRecove
       status === 'right' && saved.includes(manifestId) ? 'saved' : 'erased',
     ),
   );
-  return taken !== undefined && eraseSessionKeys(context, claim);
-}
-
-/** Erases a claim's keys if it has nothing left to open, save or take over, and returns whether they are erased. */
-export async function eraseSessionKeys(context: ClientContext, claim: OpenedClaim): Promise<boolean> {
-  const { stored } = claim;
-  if (await mayOpenMore(context, claim)) return false;
-  const { claims } = await changeState(context, (state) => ({
-    ...state,
-    claims: state.claims.map((each) =>
-      each.claimId === stored.claimId && isSettled(state, each) ? withoutKeys(each) : each,
-    ),
-  }));
-  return claims.some((each) => each.claimId === stored.claimId && isFinished(each));
+  if (taken === undefined) return false;
+  const { size } = claim.federation.config;
+  const askedAt = context.clock.now();
+  const queried = await queryClaim(context, claim, (found) => size.hasApprovalQuorum(found.keys()));
+  return endIfComplete(context, claim, queried, askedAt);
 }
 
 /**
- * Guardians list all backups only once the federation's delay is over, and a damaged one once it is repaired. One that
- * the lost device has renewed since, or that has expired, needs a new claim, which only this claim's status tells her. A
- * renamed one needs this claim for an override.
+ * Ends a recovery that has nothing left to open, save or take over.
+ *
+ * @param askedAt - the device's time just before the query
+ * @returns whether its keys are erased
  */
-async function mayOpenMore(context: ClientContext, claim: OpenedClaim): Promise<boolean> {
-  const { size } = claim.federation.config;
-  const askedAt = context.clock.now();
-  const { responses } = await queryClaim(context, claim, (found) => size.hasApprovalQuorum(found.keys()));
-  const taken = new Set(claim.stored.takeOvers.map(({ backupId }) => backupId));
-  const held = new Set<string>([...taken, ...idsOfNewKeys(await readState(context), claim.stored)]);
-  const complete = [...responses].filter(
-    ([, { delayEndsAt, backups, unavailable = [], wills = [] }]) =>
-      isReached(delayEndsAt, federationTime(context, claim.federation, askedAt)) &&
-      wills.every(({ backupId }) => claim.stored.wills?.stored.some((id) => id === backupId)) &&
-      unavailable.every(
-        ({ reason, backupId }) =>
-          reason !== 'damaged' && (!['renamed', 'after-release', 'expired'].includes(reason) || held.has(backupId)),
-      ) &&
-      backups.every(({ manifest }) => taken.has(manifest.body.header.backupId)),
-  );
-  return !size.hasApprovalQuorum(complete.map(([index]) => index));
+export async function endIfComplete(
+  context: ClientContext,
+  { claimId, federation }: Pick<OpenedClaim, 'claimId' | 'federation'>,
+  queried: Pick<QueriedClaim, 'responses' | 'backups'>,
+  askedAt: number,
+): Promise<boolean> {
+  const stored = await getStoredClaim(context, claimId);
+  if (isFinished(stored)) return true;
+  const remainder = await findRemainder(context, { federation, stored }, queried, askedAt);
+  if (remainder === 'unknown' || remainder === (stored.isRestored ? 'optional' : 'wanted')) return false;
+  const end = ({ isRestored: _, ...claim }: StoredClaim): StoredClaim =>
+    remainder === 'nothing' ? withoutKeys(claim) : { ...claim, ...(remainder === 'optional' && { isRestored: true }) };
+  const { claims } = await changeState(context, (state) => ({
+    ...state,
+    claims: state.claims.map((each) =>
+      each.claimId === claimId && (remainder === 'wanted' || isSettled(state, each)) ? end(each) : each,
+    ),
+  }));
+  return claims.some((each) => each.claimId === claimId && isFinished(each));
 }
-
-const isSettled = ({ backups }: DeviceState, claim: StoredClaim): boolean =>
-  takeOversOf(claim).every(
-    ({ newOwnerKey, manifestId, backupId }) =>
-      backups.some((backup) => backup.backupId === backupId && backup.ownerKey === newOwnerKey && isRenewed(backup)) &&
-      claim.attempts.some((guess) => guess.manifestId === manifestId && guess.isSaved),
-  );
 
 /** The entry stays, so that a check-up recognises the claim as this device's own. */
 function withoutKeys({ wills: _, ...claim }: StoredClaim): StoredClaim {

@@ -11,7 +11,10 @@ export interface Unrestored {
   readonly others?: number;
 }
 
-type Claim = Pick<ClaimOverview, 'federationId' | 'claimId' | 'status' | 'sent' | 'isFinished' | 'isPartlyRestored'>;
+type Claim = Pick<
+  ClaimOverview,
+  'federationId' | 'claimId' | 'status' | 'sent' | 'isFinished' | 'isRestored' | 'isPartlyRestored'
+>;
 
 const mayBeHalfway = ({ status, sent, isFinished, isPartlyRestored }: Claim): boolean =>
   isFinished !== true &&
@@ -30,7 +33,7 @@ export async function listUnrestored(
   for (const claim of [...claims].reverse()) {
     const { claimId, isPartlyRestored } = claim;
     const name = `${claim.federationId}/${claim.sent?.display ?? claimId}`;
-    if (claim.isFinished === true) answered.add(name);
+    if (claim.isFinished === true || claim.isRestored === true) answered.add(name);
     if (answered.has(name) || !mayBeHalfway(claim)) continue;
     // A failure must not block the change. The apps point to the claim's status, which shows the cause.
     const report = await statusOf(claimId).catch(() => null);

@@ -137,6 +137,8 @@ export interface ClaimOverview {
   readonly isFinished?: boolean;
   /** Set if it has taken over a backup, and may have more to open or renew. */
   readonly isPartlyRestored?: true;
+  /** Set if it has brought all her items, and keeps its keys only because she may still choose another, such as a deleted one. */
+  readonly isRestored?: true;
 }
 
 export interface JoinOverview {
@@ -219,6 +221,7 @@ export function claimOverview(claim: DeviceState['claims'][number]): ClaimOvervi
     unsaved: attempts.filter((each) => each.status === 'right' && !each.isSaved).map(({ manifestId }) => manifestId),
     isFinished: isFinished(claim),
     ...(claim.takeOvers.length > 0 && { isPartlyRestored: true }),
+    ...(claim.isRestored && { isRestored: true }),
   };
 }
 

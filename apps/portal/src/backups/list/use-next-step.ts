@@ -1,8 +1,8 @@
 import { useQuery } from '@tanstack/react-query';
 import type { DeviceOverview, FederationView } from '@wardkeep/client/browser';
+import { isReviewDue } from '@wardkeep/client/internal';
 import { useNow } from '@wardkeep/ui';
 import { useState } from 'react';
-import { isReviewDue } from '../../inheritance/plan/silence.js';
 import { pushQuery } from '../../offline-copy/push-query.js';
 import { useEvictable } from '../../shell/storage-warning.js';
 import { unsavedRole } from '../../shell/stored-keys.js';

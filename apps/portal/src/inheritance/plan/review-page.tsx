@@ -1,11 +1,11 @@
 import { Button, Group, Text } from '@mantine/core';
 import type { BackupOverview } from '@wardkeep/client/browser';
+import { reviewDays } from '@wardkeep/client/internal';
 import { Icon, Page, SectionCard, useSaving } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { CheckInButton } from '../../backups/check-in-button.js';
 import { OwnBackup } from './own-backup.js';
-import { reviewDays } from './silence.js';
 
 const QUESTIONS = ['people', 'reach', 'papers', 'guardians'] as const;
 

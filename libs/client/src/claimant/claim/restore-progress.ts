@@ -216,8 +216,10 @@ export function restoreItems(
 }
 
 /** Whether an item counts as hers to restore. A deletion may come from the lost device if it is void, or followed the claim. */
-export const mayBeWanted = ({ deletedAt, isDeletionVoid }: RestoreItem, { openedAt }: StoredClaim): boolean =>
-  isDeletionVoid === true || !isReached(deletedAt, openedAt);
+export const mayBeWanted = (
+  { deletedAt, isDeletionVoid }: Pick<RestoreItem, 'deletedAt' | 'isDeletionVoid'>,
+  { openedAt }: StoredClaim,
+): boolean => isDeletionVoid === true || !isReached(deletedAt, openedAt);
 
 /** The guardians' responses to a query that was sent at `askedAt`. */
 interface Responses extends Pick<QueriedClaim, 'responses'> {

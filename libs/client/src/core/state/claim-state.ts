@@ -98,6 +98,8 @@ export const claimState = z.strictObject({
   takeOvers: z.array(takeOverState),
   /** The seed of the new owner key, stored before the first take-over of a will is sent, and the wills stored since. */
   wills: z.strictObject({ seed: secretField(32), stored: z.array(backupIdField) }).optional(),
+  /** Set while q guardians confirm that the recovery has brought all her items, although it could open others, such as a deleted one. */
+  isRestored: z.literal(true).optional(),
   documents: z.array(documentState),
   evidenceLists: z.array(evidenceListState),
   /** Missing in claims that were stored without a copy of their details. */

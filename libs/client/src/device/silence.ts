@@ -1,4 +1,5 @@
-import type { BackupOverview } from '@wardkeep/client/browser';
+/** Tells when an owner who has heirs should give a sign of life. */
+import type { BackupOverview } from './views.js';
 
 /** Percentages of the silence period at which the owner is reminded. */
 const REMINDERS = [95, 80, 50] as const;
