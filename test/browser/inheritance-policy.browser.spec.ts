@@ -116,7 +116,7 @@ describe('when an owner edits an inheritance plan', () => {
     await press('Protect it now');
     await expectText('“Will” is protected.');
     await expectText('Waiting period: 60 days.');
-    expect(await page.getByText('may have a different secret phrase').count()).toBe(0);
+    expect(await page.getByText('may still have the earlier secret phrase').count()).toBe(0);
   });
 
   it('shows the saved plan, and announces a delay for looser conditions', async () => {

@@ -224,7 +224,10 @@ describe('when the owner has further backups', () => {
     await page.getByLabel('Type it back').fill('Seven green lamps');
     await look('review-own-phrase');
     await confirmRenewal(/#\/inheritance$/);
-    await expectText('These items may have a different secret phrase: Wallet seed and Will.');
+    await expectText('“Wallet seed” may still have the earlier secret phrase');
+    await page.reload();
+    await expectText('“Will” may still have the earlier secret phrase');
+    await look('phrase-unfinished');
   });
 
   it('tests a phrase later, and names the items that it does and does not open', async () => {

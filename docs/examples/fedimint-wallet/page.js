@@ -74,6 +74,7 @@ const NOTICES = {
   'choose-conditions': 'Someone may have changed the conditions of your backup. Which are yours?',
   'no-spare': 'Your backup has no spare yet. Keep your own copy of your words.',
   'heirs-blocked': 'Your heirs may be unable to open your backup until you update it.',
+  'change-unfinished': 'This backup lacks a change that you made to another one.',
   'restore-unfinished': 'A restore is not finished.',
   unprotected: 'This wallet has no backup. If no guardians are shown below, scan an invite that names some.',
   outdated: 'Your backup is out of date.',

@@ -47,6 +47,11 @@ export { refreshFederation } from './core/refresh-federation.js';
 export { checkSecretPhrase, generateSecretPhrase, type SecretPhraseCheck } from './secrets/secret-phrase.js';
 
 // Owners
+export {
+  changeContactForOwner,
+  type OtherItemsReached,
+  type OwnerContactRequest,
+} from './owner/change-contact-for-owner.js';
 export { changeOwnerContact, type ChangeOwnerContactInput } from './owner/change-owner-contact.js';
 export type { PolicyChange } from './owner/change-policy.js';
 export { checkInvite } from './federation/check-invite.js';
@@ -109,6 +114,7 @@ export {
 export { ownerDefaults, type OwnerDefaults, type OwnerDefaultsRequest } from './owner/life-events/owner-defaults.js';
 export { namesOwnerAsHeir } from './owner/life-events/own-heir.js';
 export type { NameChange } from './owner/life-events/same-person.js';
+export { keepUnchanged, listUnfinishedChanges, type UnfinishedChange } from './owner/life-events/unfinished-changes.js';
 export { nameExecutors, type ExecutorInput, type NamedExecutors } from './owner/name-executors.js';
 export { rehearse, type RehearsalRequest, type RehearsalResult } from './owner/rehearse.js';
 export { testSecretPhrase, type SecretPhraseMatch, type SecretPhraseTest } from './owner/test-secret-phrase.js';
@@ -116,7 +122,7 @@ export { readPolicy, type OwnPolicy } from './owner/read-policy.js';
 export type { RenewalObstacle } from './owner/enrolment/stored-enrolment.js';
 export { finishEnrolments, type EnrolmentAttempt } from './owner/finish-enrolments.js';
 export { resumeEnrolment, type ResumeOptions } from './owner/resume-enrolment.js';
-export { previewRenewal, renew, type RenewRequest } from './owner/changes/renew.js';
+export { previewRenewal, renew, type RenewalResult, type RenewRequest } from './owner/changes/renew.js';
 export { previewPolicyChange, changePolicyChecked } from './owner/changes/checked-policy.js';
 export type { Consent } from './owner/changes/consent.js';
 export type { ChangePreview, Difference, UnknownReason } from './owner/changes/difference.js';

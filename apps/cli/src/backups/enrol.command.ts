@@ -1,6 +1,7 @@
 import {
   type ClientContext,
   listNameChanges,
+  listUnfinishedChanges,
   enrol,
   type EnrolmentResult,
   type EnrolRequest,
@@ -23,7 +24,7 @@ import { CliError } from '../command/cli-error.js';
 import { defineCommand, type Call, type Session, type CommandOutcome } from '../command/define-command.js';
 import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';
 import { IDENTITY_HELP } from '../input/identity.js';
-import { enrolledMailLines } from '../notifications/mail.command.js';
+import { enrolledMailLines, otherItemLines } from '../notifications/mail.command.js';
 import { chooseOwnBackup, choosePending, OWN_BACKUP_OPTION, pathsOf } from './choose-backup.js';
 import { askingAboutClaims } from './open-claims.js';
 import { ACCEPT_LOSS_OPTION, acceptLossField, askConsent, confirmSideEffect } from './consent.js';
@@ -47,6 +48,7 @@ import { showNameChanges } from './name.command.js';
 import { resolvePolicy } from './policy-conversion.js';
 import { POLICY_HELP } from './policy-file.js';
 import { type Enrolled, outcome } from './enrol.view.js';
+import { unfinishedChangeLines } from './unfinished-changes.js';
 import { warnOfUnreachable } from './warn-of-unreachable.js';
 import { FINISHING_OPTIONS, finishingFields, readFinishing, type SpareOptions, withSpareAdvice } from './no-spare.js';
 import { warnOfOwnHeir } from './own-heir.js';
@@ -166,10 +168,15 @@ async function renewBackup(call: Call<z.infer<typeof renewalSchema>>): Promise<C
       const asking = <T>(operation: () => Promise<T>) => askingAboutClaims(context, call.terminal, operation);
       const preview = withUntestedPhrase(await asking(() => previewRenewal(context, request)), isPhraseUntested);
       const consent = await askConsent(preview, acceptLoss, call.terminal);
-      const result = await withMail(context, await asking(() => renew(context, { ...request, consent })));
+      const renewed = await asking(() => renew(context, { ...request, consent }));
+      const result = await withMail(context, renewed);
       const names = (await listNameChanges(context)).length === 0 ? [] : (await showNameChanges(context)).text;
       const { json, text } = outcome(result, 'Renewed.', input, shares);
-      return { json: { ...json, differences: preview.differences }, text: [...text, ...names] };
+      const unfinishedChanges = await listUnfinishedChanges(context);
+      return {
+        json: { ...json, differences: preview.differences, ...(unfinishedChanges.length > 0 && { unfinishedChanges }) },
+        text: [...text, ...names, ...otherItemLines(renewed.otherItems), ...unfinishedChangeLines(unfinishedChanges)],
+      };
     });
   } finally {
     wipeBackup(input);

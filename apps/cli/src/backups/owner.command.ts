@@ -12,6 +12,7 @@ import {
   isPendingError,
   pendingActsOf,
   readState,
+  unfinishedChangesIn,
   refreshFederation,
   TooFewGuardiansError,
   veto,
@@ -36,6 +37,7 @@ import { addRehearseCommand } from './rehearse.command.js';
 import { findShortageError } from './shortage.view.js';
 import { addTestPhraseCommand } from './test-phrase.command.js';
 import { chooseClaim, MIN_ID_PREFIX, vetoEach, vetoLines } from './veto-claim.js';
+import { addKeepCommand, unfinishedChangeLines } from './unfinished-changes.js';
 import { fetchUnrestored, unrestoredLines } from './unrestored.js';
 
 const UNCONFIRMED_VETO =
@@ -63,12 +65,21 @@ export function addOwnBackupCommands(program: Command, session: Session): void {
         };
       });
       const [exposures, pendingActs] = [exposuresOf(state), pendingActsOf(state)];
+      const gone = found.backups.filter(
+        ({ takenOver, deletedFrom }) => takenOver !== null || deletedFrom !== undefined,
+      );
+      const unfinishedChanges = await unfinishedChangesIn(
+        state,
+        Date.now(),
+        gone.map(({ backupId }) => backupId),
+      );
       const view = {
         ...checkUpView(found),
         ...(exposures.length > 0 && { exposures }),
         ...(pendingActs.length > 0 && { pendingActs }),
         ...(enrolments.length > 0 && { enrolments }),
         ...(unrestored.length > 0 && { unrestored }),
+        ...(unfinishedChanges.length > 0 && { unfinishedChanges }),
       };
       const willIds = willIdsOf(state.backups);
       const text = [
@@ -76,6 +87,7 @@ export function addOwnBackupCommands(program: Command, session: Session): void {
         ...checkUpLines(view, willIds, state.claims),
         ...(await unwarnedLines(state, found)),
         ...unrestoredLines(unrestored, 'See what is left'),
+        ...unfinishedChangeLines(unfinishedChanges),
       ];
       return failingWith(call, { json: view, text }, findUnknownClaimsError(found) ?? findShortageError(found.backups));
     },
@@ -108,6 +120,7 @@ export function addOwnBackupCommands(program: Command, session: Session): void {
   addRehearseCommand(program, session);
   addTestPhraseCommand(program, session);
   addAnswerCommand(program, session);
+  addKeepCommand(program, session);
 
   defineCommand(program, session, {
     usage: 'veto [claim]',

@@ -1,5 +1,5 @@
 import {
-  changeOwnerContact,
+  changeContactForOwner,
   checkUp,
   type CheckUpResult,
   type DeviceState,
@@ -10,6 +10,7 @@ import {
   confirmMail,
   type MailCodeSent,
   mailOf,
+  type OtherItemsReached,
   type OwnMail,
   readState,
   sendMailCode,
@@ -58,6 +59,12 @@ function senderLines(guardians: Record<'senders' | 'nonSenders' | 'unknown', rea
   ];
 }
 
+/** What a new address did to the owner's other backups. */
+export const otherItemLines = ({ changed, missed }: OtherItemsReached = { changed: [], missed: [] }): string[] => [
+  ...changed.map((backupId) => `Backup ${backupId} has the new address too.`),
+  ...missed.map(({ backupId, error }) => `NOT CONFIRMED for backup ${backupId}: ${error.message}`),
+];
+
 export function addMailCommands(program: Command, session: Session): void {
   const group = program.command('mail').description('manage the email address for warnings about claims');
   const fields = { state: stateField, backup: z.string().optional() };
@@ -75,24 +82,26 @@ export function addMailCommands(program: Command, session: Session): void {
 
   defineCommand(group, session, {
     usage: 'set',
-    summary: 'add or change the address',
+    summary: 'add or change the address, for all your backups',
     help: `The new address is used at once. The previous one is also warned for ${formatDuration(LIMITS.looserInheritanceSeconds)}, in case a thief made the change.`,
     options: {
       ...STATE_OPTION,
       ...OWN_BACKUP_OPTION,
       '--mail <address>': 'email address for warnings',
       ...LANGUAGE_OPTION,
+      '--only': 'change only this backup, and leave your others as they are',
       '--accept-loss': 'go ahead without asking, even if that ends an unfinished renewal',
     },
     schema: z.strictObject({
       ...fields,
       mail: mailField,
       language: languageField.optional(),
+      only: z.boolean().default(false),
       acceptLoss: acceptLossField,
     }),
     run: (call) =>
       withDevice(call, call.options.state, async (context) => {
-        const { backup, mail, language, acceptLoss } = call.options;
+        const { backup, mail, language, only, acceptLoss } = call.options;
         const { backupId, federationId } = await chooseOwnBackup(context, backup);
         if (findRenewalAtStake(await readState(context), backupId) !== null)
           await confirmSideEffect(
@@ -103,8 +112,14 @@ export function addMailCommands(program: Command, session: Session): void {
             acceptLoss,
             call.terminal,
           );
-        await changeOwnerContact(context, { backupId, federationId, mail, language });
-        return describeMail(context, await chooseOwnBackup(context, backupId));
+        const change = { backupId, federationId, mail, language, isForOneItem: only };
+        const otherItems = await changeContactForOwner(context, change);
+        const { json, text } = await describeMail(context, await chooseOwnBackup(context, backupId));
+        const result = { json: { ...json, otherItems }, text: [...text, ...otherItemLines(otherItems)] };
+        if (otherItems.missed.length === 0) return result;
+        const error = new CliError('NOT_CONFIRMED', 'the address has not reached all your backups: run this again');
+        call.report({ ...result, json: { ...result.json, ok: false, code: error.code, message: error.message } });
+        throw error;
       }),
   });
 }

@@ -1,9 +1,10 @@
-import { Alert, Stack, Text } from '@mantine/core';
+import { Alert, Checkbox, Stack, Text } from '@mantine/core';
+import { mayHaveSameOwner, type OtherItemsReached } from '@wardkeep/client/internal';
 import { findMailAddress } from '@wardkeep/protocol/internal';
-import { Form, Icon, Page } from '@wardkeep/ui';
+import { ErrorNotice, ErrorText, Form, Icon, Page, useNow } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useNavigate } from 'react-router';
+import { useNavigate, useSearchParams } from 'react-router';
 import { useFreshOverview, useOverview } from '../device/use-overview.js';
 import { useTask } from '../device/use-task.js';
 import { isMailFit } from '../inheritance/plan/draft-fault.js';
@@ -20,12 +21,21 @@ function WarningsForm({ backup, federation, policy }: Own): React.JSX.Element {
   const freshOverview = useFreshOverview();
   const task = useTask();
   const { backupId, federationId, label } = backup;
-  const renewal = useOverview().data?.enrolments.find((each) => each.backupId === backupId);
+  const now = useNow(60_000);
+  const { backups = [], enrolments = [] } = useOverview().data ?? {};
+  const others = backups.filter(
+    (each) => each.backupId !== backupId && each.endsAt === null && mayHaveSameOwner(each, backup, now),
+  );
+  const [search] = useSearchParams();
+  const model = others.find((each) => each.backupId === search.get('like')) ?? backup;
+  const [isForAll, setForAll] = useState(true);
+  const [missed, setMissed] = useState<OtherItemsReached['missed']>([]);
+  const renewal = enrolments.find((each) => each.backupId === backupId);
   const endsRenewal = renewal?.isCommitted === false && renewal.obstacle !== 'outdated';
   const owner = policy.plan?.owner;
   const [reach, setReach] = useState<ReachDraft>({
     contact: owner?.contact ?? '',
-    mail: backup.mail?.address ?? '',
+    mail: model.mail?.address ?? '',
     // eslint-disable-next-line @typescript-eslint/prefer-optional-chain -- the chain would need `== null`
     language: owner === undefined || owner.mail === null ? i18n.language : owner.language,
   });
@@ -33,9 +43,12 @@ function WarningsForm({ backup, federation, policy }: Own): React.JSX.Element {
   const save = (): void => {
     if (!isMailFit(reach)) return;
     void task.run(async (client, options) => {
-      await client.changeOwnerContact({ backupId, federationId, ...reach, mail }, options);
+      setMissed([]);
+      const change = { backupId, federationId, ...reach, mail, isForOneItem: !isForAll };
+      const reached = await client.changeContactForOwner(change, options);
       await freshOverview();
-      await navigate('/backups', { replace: true });
+      setMissed(reached.missed);
+      if (reached.missed.length === 0) await navigate('/backups', { replace: true });
     });
   };
   return (
@@ -44,6 +57,14 @@ function WarningsForm({ backup, federation, policy }: Own): React.JSX.Element {
       <Form noValidate onSubmit={save}>
         <Stack gap="lg">
           <ReachFields reach={reach} onChange={setReach} />
+          {others.length === 0 ? null : (
+            <Checkbox
+              size="md"
+              label={t('warnings.forAll')}
+              checked={isForAll}
+              onChange={({ currentTarget }) => setForAll(currentTarget.checked)}
+            />
+          )}
           {mail === null ? <Text size="sm">{t('warnings.noAddress.text')}</Text> : null}
           {backup.mail === null ? null : <Text size="sm">{t('warnings.previous')}</Text>}
           {endsRenewal ? (
@@ -51,6 +72,16 @@ function WarningsForm({ backup, federation, policy }: Own): React.JSX.Element {
               {t('enrolment.endedBySaving')}
             </Alert>
           ) : null}
+          {missed.map(({ backupId: id, error }) => {
+            const words = { saved: label, label: others.find((each) => each.backupId === id)?.label };
+            const isRenewing = error.code === 'CHANGE_NOT_CONFIRMED';
+            return (
+              <Stack key={id} gap="xs">
+                <ErrorText>{t(isRenewing ? 'warnings.renewing' : 'warnings.missed', words)}</ErrorText>
+                {isRenewing ? null : <ErrorNotice error={error} />}
+              </Stack>
+            );
+          })}
           {task.error === null ? null : <TooFewNotice error={task.error} federation={federation} />}
           <BackAndNext onBack={() => void navigate('/backups')} next={t('warnings.save')} loading={task.isRunning} />
         </Stack>
@@ -59,7 +90,7 @@ function WarningsForm({ backup, federation, policy }: Own): React.JSX.Element {
   );
 }
 
-/** Adds or changes the address at which the owner of a backup is warned. */
+/** Adds or changes the address at which the owner is warned, by default for all her items. */
 export default function WarningsPage(): React.JSX.Element {
   return <OwnBackup>{(own) => <WarningsForm {...own} />}</OwnBackup>;
 }

@@ -5,6 +5,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, Navigate } from 'react-router';
 import { type Finding, findingsOf, wordingOf } from '../backups/notices/findings.js';
+import { UnfinishedChanges } from '../backups/unfinished-changes.js';
 import { useCheckUp } from '../backups/use-check-up.js';
 import { warningStateOf } from '../backups/warning-state.js';
 import { useOverview } from '../device/use-overview.js';
@@ -84,6 +85,7 @@ export function EnrolledNotices(props: { readonly arrival: Arrival; readonly chi
           {t('kit.missing', { count: missing })}
         </Alert>
       ) : null}
+      <UnfinishedChanges />
       {props.children}
       {added === undefined ? null : <LeftForLater backup={added} />}
     </>

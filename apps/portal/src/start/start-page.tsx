@@ -18,6 +18,7 @@ const StorageWarning = lazy(async () => ({ default: (await import('../shell/stor
 
 /** Steps with their own description. The others show when they began. */
 const TEXTS: Readonly<Partial<Record<string, string>>> = {
+  change: 'start.nextChange',
   checkUp: 'start.nextCheckUp',
   review: 'start.nextReview',
   restored: 'start.nextRestored',

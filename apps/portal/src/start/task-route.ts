@@ -6,5 +6,5 @@ export function routeOf({ kind, id }: Task): string {
   if (kind === 'joined') return `/heirs/joined/${id}`;
   if (kind === 'enrolment' || kind === 'renewal') return `/enrolments/${id}`;
   if (kind === 'review') return `/backups/${id}/review`;
-  return kind === 'checkUp' ? '/backups' : `/claims/${id}`;
+  return kind === 'checkUp' || kind === 'change' ? '/backups' : `/claims/${id}`;
 }

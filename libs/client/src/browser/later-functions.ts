@@ -10,6 +10,7 @@ export { estateRecord } from '../executor/estate-record.js';
 export { joinClaim } from '../executor/join-claim.js';
 export { exportPlainState, exportState, importState } from '../device/export-state.js';
 export { exportMove, importMove } from '../device/move.js';
+export { changeContactForOwner } from '../owner/change-contact-for-owner.js';
 export { changeOwnerContact } from '../owner/change-owner-contact.js';
 export { previewPolicyChange, changePolicyChecked } from '../owner/changes/checked-policy.js';
 export { previewRenewal, renew } from '../owner/changes/renew.js';

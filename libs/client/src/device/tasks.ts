@@ -19,6 +19,7 @@ export interface Task {
     | 'joined'
     | 'enrolment'
     | 'renewal'
+    | 'change'
     | 'checkUp'
     | 'review'
     | 'restored'
@@ -40,7 +41,7 @@ const aboutClaim = (kind: Task['kind'], { claimId, words, openedAt }: ClaimOverv
 });
 
 /**
- * Lists the tasks, most urgent first: open claims, unfinished enrolments, due check-ins, overdue check-ups, and
+ * Lists the tasks, most urgent first: open claims, unfinished enrolments and changes, due check-ins, overdue check-ups, and
  * closed claims. A check-up brings the overview up to date with the guardians.
  */
 export function listTasks(overview: DeviceOverview, now: number): readonly Task[] {
@@ -61,6 +62,7 @@ export function listTasks(overview: DeviceOverview, now: number): readonly Task[
     ...own.filter(isOpen),
     ...[...heirs.filter(isOpen), ...joined].sort(newest),
     ...cutOff.sort(newest),
+    ...changeTasks(overview),
     ...reviewTasks(overview.backups, now),
     ...checkUpTasks(overview, now).slice(0, 1),
     ...[...own, ...heirs].filter((task) => !isOpen(task) && task.kind !== 'restored'),
@@ -90,6 +92,12 @@ function recoveryTasks(claims: readonly ClaimOverview[]): Task[] {
     return isUnfinished ? aboutClaim(isClosedStatus(status) ? status : 'claim', claim) : [];
   });
 }
+
+/** One for each item that lacks a change, however many it lacks. */
+const changeTasks = ({ backups, unfinishedChanges = [] }: DeviceOverview): Task[] =>
+  backups
+    .filter(({ backupId }) => unfinishedChanges.some((change) => change.backupId === backupId))
+    .map(({ backupId, label, committedAt }) => ({ kind: 'change', id: backupId, label, since: committedAt }));
 
 /** Compares names as typed: the rules for equal names are too large for the portal's first load. */
 const personOf = ({ federationId, identity, backupId }: BackupOverview): string =>

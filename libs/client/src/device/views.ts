@@ -33,6 +33,7 @@ import { sentDetailsOf, type SentDetails } from '../claimant/claim/sent-details.
 import { findObstacle, type RenewalObstacle } from '../owner/enrolment/stored-enrolment.js';
 import { finishesByItself } from '../owner/finish-enrolments.js';
 import { hasLaterRound } from '../owner/inspect-vault-shares.js';
+import { unfinishedChangesIn, type UnfinishedChange } from '../owner/life-events/unfinished-changes.js';
 import { isUnopenedWill } from '../owner/unopened-will.js';
 import { lacksSpare } from '../owner/enrolment/spare.js';
 import { reportedCorrection } from '../core/clock-correction.js';
@@ -48,6 +49,8 @@ export interface DeviceOverview {
   readonly claims: readonly ClaimOverview[];
   /** Other people's claims that were joined from this device. */
   readonly joins: readonly JoinOverview[];
+  /** What some of her items still lack of a change to another; absent if nothing. */
+  readonly unfinishedChanges?: readonly UnfinishedChange[];
   /** Items that someone else has opened. She must move her funds, or say that it was she: see `answerRelease`. */
   readonly exposures: readonly Exposure[];
   /** What she has signed and sent, and too few guardians have confirmed. */
@@ -169,9 +172,11 @@ export async function deviceOverview(context: ClientContext): Promise<DeviceOver
     const config = membershipOf(enrolment)?.current;
     return config !== undefined && !isSealedFor(enrolment, config);
   };
+  const unfinishedChanges = await unfinishedChangesIn(state, context.clock.now());
   const exposures = exposuresOf(state);
   return {
     federations,
+    ...(unfinishedChanges.length > 0 && { unfinishedChanges }),
     exposures,
     pendingActs: pendingActsOf(state),
     vetoes: doneVetoesOf(context, state),

@@ -19,6 +19,7 @@ export interface ChangeOwnerContactInput extends OwnerContactChange {
 /**
  * Sets the address at which guardians warn the owner of a claim, and keeps the rest of the policy and plan. The new address is used at
  * once. The previous one is warned for 30 more days, so that a thief with this device cannot silence it. It ends a pending renewal.
+ * It changes one item: `changeContactForOwner` changes all of hers.
  *
  * @example
  * ```ts

@@ -29,6 +29,7 @@ import {
   type VersionToEnrol,
 } from './enrolment/seal-version.js';
 import { nameVaultShares } from './inspect-vault-shares.js';
+import { lineageOf } from './life-events/lineage.js';
 import { continueEnrolment } from './resume-enrolment.js';
 import { refreshFederation, refreshIfStale } from '../core/refresh-federation.js';
 import { hasChangedKeys, isEpochMismatch } from '../core/across-epochs.js';
@@ -46,7 +47,7 @@ export interface EnrolRequest extends VersionToEnrol, ReceiptOptions {
 }
 
 /** `isRecovered` marks a recovery's own renewal. It saves nothing new, so no claim holds it up. */
-type VersionRequest = EnrolRequest & { readonly isRecovered?: boolean };
+type VersionRequest = EnrolRequest & { readonly isRecovered?: boolean; readonly isNewMemorable?: boolean | undefined };
 
 /** Bounds resealing after guardians report a higher version number or a new epoch. */
 const MAX_ATTEMPTS = 3;
@@ -103,15 +104,17 @@ export async function sealAndEnrol(
   // Awaited later; this prevents an unhandled rejection in the meantime.
   joining?.catch(() => undefined);
   receiptsNeeded(federation, request);
+  const backupId = numbers.origin === null ? null : backupIdOf(numbers.origin);
   const named = await nameVaultShares(context, request.secrets, {
     federationId: federation.federationId,
-    backupId: numbers.origin === null ? null : backupIdOf(numbers.origin),
+    backupId,
     despite: request.despite,
   });
   // Connections open while Argon2id runs. A join contacts every guardian itself.
   if (joining === undefined)
     for (const [url] of federation.urls.values()) if (url !== undefined) preconnect(context.transport, url);
-  let next: NextTry = { federation, numbers };
+  const lineage = request.isRecovered === true ? {} : await lineageOf(context, request, backupId);
+  let next: NextTry = { federation, numbers: { ...numbers, lineage } };
   let confirming = joining;
   // Resealing asks about claims no second time, or a new one for each attempt could keep her from saving.
   let mustAsk = request.isRecovered !== true;

@@ -1,5 +1,5 @@
 /** Lets the owner test a secret phrase against a backup without storing the phrase. */
-import { cryptoReady, decodeBase64url } from '@wardkeep/crypto/internal';
+import { cryptoReady, decodeBase64url, type SecretBytes } from '@wardkeep/crypto/internal';
 import {
   normalizeMemorable,
   parseEnvelopeOf,
@@ -8,9 +8,10 @@ import {
   type FederationId,
   suiteOfManifest,
 } from '@wardkeep/protocol/internal';
-import type { ClientContext } from '../core/index.js';
+import type { ClientContext, StoredBackup } from '../core/index.js';
 import { textsToTry } from '../secrets/secret-phrase.js';
 import { fetchLatestVersion, withNewest } from './enrolment/latest-version.js';
+import type { DeviceOwnerKey } from './owner-key.js';
 import { openOwnBackup } from './owner-statement.js';
 import { matchesCheckedSalt } from './phrase-check.js';
 import { isUnopenedWill } from './unopened-will.js';
@@ -43,21 +44,42 @@ export async function testSecretPhrase(context: ClientContext, test: SecretPhras
   const { federation, stored, owner } = await openOwnBackup(context, backupId, test.federationId);
   // Another device of the owner may have changed the phrase.
   const newest = withNewest(stored, await fetchLatestVersion(context, federation, owner, backupId));
-  const path = parseEnvelopeOf(newest.manifest, 'manifest').body.header.paths.inheritance;
-  if (path?.unlock !== 'phrase') return 'unknown';
-  if (isUnopenedWill(newest)) return 'unknown';
-  const phrases = textsToTry(path.unlock, test.phrase).map(normalizeMemorable);
-  const planKey = planKeyOf(owner.key, backupId, suiteOfManifest(newest.manifest));
-  // Between a recovery and the renewal, the version still has the former owner's plan key.
-  const keys = [planKey, stored.bundlePlanKey].filter((key) => key !== undefined);
+  if (!hasPhrase(newest)) return 'unknown';
+  const phrases = textsToTry('phrase', test.phrase).map(normalizeMemorable);
   try {
     for (const phrase of phrases) {
-      const matches = await matchesCheckedSalt(decodeBase64url(path.salt), keys, phrase);
-      if (matches === null) return 'unknown';
-      if (matches) return 'match';
+      const match = await matchPhrase(newest, owner, phrase);
+      if (match !== 'mismatch') return match;
     }
     return 'mismatch';
   } finally {
-    for (const secret of [...phrases, planKey]) secret.wipe();
+    for (const phrase of phrases) phrase.wipe();
   }
+}
+
+const heirsPathOf = ({ manifest }: Pick<StoredBackup, 'manifest'>) =>
+  parseEnvelopeOf(manifest, 'manifest').body.header.paths.inheritance;
+
+/** Whether heirs need a secret phrase for a version. */
+export const hasPhrase = (version: Pick<StoredBackup, 'manifest'>): boolean =>
+  heirsPathOf(version)?.unlock === 'phrase';
+
+/**
+ * Tests a phrase against a stored version. Makes no request, and takes one call of Argon2id.
+ *
+ * @param phrase - normalised
+ */
+export async function matchPhrase(
+  stored: StoredBackup,
+  owner: DeviceOwnerKey,
+  phrase: SecretBytes,
+): Promise<SecretPhraseMatch> {
+  const path = heirsPathOf(stored);
+  if (path?.unlock !== 'phrase' || isUnopenedWill(stored)) return 'unknown';
+  const planKey = planKeyOf(owner.key, stored.backupId, suiteOfManifest(stored.manifest));
+  // Between a recovery and the renewal, the version still has the former owner's plan key.
+  const keys = [planKey, stored.bundlePlanKey].filter((key) => key !== undefined);
+  const matches = await matchesCheckedSalt(decodeBase64url(path.salt), keys, phrase).finally(() => planKey.wipe());
+  if (matches === null) return 'unknown';
+  return matches ? 'match' : 'mismatch';
 }

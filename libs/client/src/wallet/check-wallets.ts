@@ -13,6 +13,7 @@ import { checkUp } from '../check-up/check-up.js';
 import { exposuresOf } from '../owner/answers.js';
 import { pendingActsOf } from '../owner/acts/pending-acts.js';
 import { mailOf } from '../owner/confirm-mail.js';
+import { unfinishedChangesIn } from '../owner/life-events/unfinished-changes.js';
 import { refreshFederation } from '../core/refresh-federation.js';
 import { addSummaries } from './add-summaries.js';
 import { isGone, withWallet } from './gone-notices.js';
@@ -20,7 +21,7 @@ import { findWalletBackup, isUpToDate } from './held-wallet.js';
 import { inTurn } from './in-turn.js';
 import { byUrgency, checkUpNotices, pendingNotice, type WalletNotice } from './notices.js';
 import { codeOf, finishPending, finishRestores, type Exclusively } from './pending-work.js';
-import { hasPhrase } from './update-wallet.js';
+import { hasPhrase } from '../owner/test-secret-phrase.js';
 
 /**
  * Finishes pending work, runs a check-up, and returns what the user must be shown, most urgent first. Call it whenever
@@ -72,7 +73,10 @@ export async function checkWalletsWith(
   // Guardians also report that they cannot send mail if they have no address.
   const isKnown = (notice: WalletNotice): boolean =>
     'backupId' in notice && known.some((each) => each.type === notice.type && each.backupId === notice.backupId);
-  return [...resumable, ...known, ...reported.filter((each) => !isKnown(each))].sort(byUrgency);
+  const changes = (await unfinishedChangesIn(state, context.clock.now(), gone)).map(
+    ({ subject, federationId, backupId }) => ({ type: 'change-unfinished', subject, federationId, backupId }) as const,
+  );
+  return [...resumable, ...known, ...changes, ...reported.filter((each) => !isKnown(each))].sort(byUrgency);
 }
 
 /** A malformed wallet becomes a notice, because an error would hide a claim on any other. */

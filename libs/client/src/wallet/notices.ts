@@ -59,6 +59,8 @@ type BackupNotice =
       isRecoveryForgotten?: true;
       wallet?: number;
     }
+  /** It lacks a change that she made to another item: see `UnfinishedChange`. Pass this notice to `keepUnchanged` if she wants it so. */
+  | { type: 'change-unfinished'; subject: 'memorable' | 'phrase' | 'known-phrase' | 'mail' }
   /** The backup was made `withoutSpare`, and still has none. She must keep her own copy. */
   | { type: 'no-spare' }
   /** No mail would warn her of a claim. */
@@ -117,7 +119,7 @@ const URGENCY: Readonly<Record<WalletNotice['type'], number>> = {
     'restore-unfinished': 6,
   },
   ...{ invalid: 7, unprotected: 7, outdated: 8, pending: 9, unhealthy: 10, 'winding-down': 11, 'clock-wrong': 12 },
-  ...{ 'no-spare': 9, unchecked: 13, 'no-warning': 14 },
+  ...{ 'change-unfinished': 8, 'no-spare': 9, unchecked: 13, 'no-warning': 14 },
 };
 
 export const byUrgency = (a: WalletNotice, b: WalletNotice): number => URGENCY[a.type] - URGENCY[b.type];

@@ -27,14 +27,12 @@ import { fetchPolicy } from '../owner/fetch-policy.js';
 import { openOwnBackup } from '../owner/owner-statement.js';
 import { rehearseWith } from '../owner/rehearse.js';
 import { commitRenewal } from '../owner/changes/commit-renewal.js';
-import { testSecretPhrase } from '../owner/test-secret-phrase.js';
+import { hasPhrase, testSecretPhrase } from '../owner/test-secret-phrase.js';
 import { isInviteNote, isUpToDate, type HeldWallet } from './held-wallet.js';
 import { byFederation, factsOf } from '../secrets/fedimint/invite-summary.js';
 import type { ProtectWalletRequest } from './protection.js';
 
 const pathsOf = ({ manifest }: StoredBackup) => parseEnvelopeOf(manifest, 'manifest').body.header.paths;
-
-export const hasPhrase = (backup: StoredBackup): boolean => pathsOf(backup).inheritance?.unlock === 'phrase';
 
 const wouldLose = (reason: string): InputError =>
   new InputError('CHANGE_NOT_CONFIRMED', `the backup was not updated: ${reason}`);

@@ -3,6 +3,7 @@ import type { BackupOverview } from '@wardkeep/client/browser';
 import { ErrorText, Hint, Icon } from '@wardkeep/ui';
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useOverview } from '../../device/use-overview.js';
 import { isMailFit } from '../../inheritance/plan/draft-fault.js';
 import { findPeopleFault, type HeirsChoice, type Known } from '../../inheritance/plan/heirs-choice.js';
 import { RenewedPeople } from '../../inheritance/plan/people-changes.js';
@@ -40,6 +41,23 @@ function showFirstFault(): void {
   requestAnimationFrame(() => document.querySelector<HTMLElement>('#content [aria-invalid=true]')?.focus());
 }
 
+function MemorableHint({
+  backup,
+  isNew,
+}: {
+  readonly backup: BackupOverview;
+  readonly isNew: boolean;
+}): React.JSX.Element {
+  const { t } = useTranslation('later');
+  const { backups = [], unfinishedChanges = [] } = useOverview().data ?? {};
+  const lacked = unfinishedChanges.find(
+    ({ subject, backupId }) => subject === 'memorable' && backupId === backup.backupId,
+  );
+  const changed = backups.find(({ backupId }) => backupId === lacked?.changedId);
+  if (changed !== undefined) return <Hint>{t('catchUp.memorable.hint', { changed: changed.label })}</Hint>;
+  return <Hint>{t(isNew ? 'change.newMemorable' : 'change.sameMemorable')}</Hint>;
+}
+
 /**
  * Shows what will be stored, asks for the memorable information, and commits. It is no form, so that Enter in a field
  * cannot commit before she has seen the rest.
@@ -69,9 +87,7 @@ export function LastStep(props: LastStepProps): React.JSX.Element {
       <Review {...props} isWill={isWill} delaySeconds={replaces?.delaySeconds} />
       {heirs === null ? null : <RenewedPeople plans={place.plans} heirs={heirs} />}
       {props.children}
-      {isWill || replaces?.isWill !== false ? null : (
-        <Hint>{t(props.isNewMemorable ? 'change.newMemorable' : 'change.sameMemorable')}</Hint>
-      )}
+      {isWill || replaces?.isWill !== false ? null : <MemorableHint backup={replaces} isNew={props.isNewMemorable} />}
       {isWill ? null : (
         <MemorableFields {...{ federation, fault, recovery }} identity={typed.identity} onRecovery={changeRecovery} />
       )}

@@ -127,7 +127,7 @@ export function useEnrolment(target: EnrolmentTarget): Enrolment {
             : plan === null
               ? `/inheritance/letters?backup=${result.backupId}`
               : '/inheritance';
-        const state = { enrolled: true, missing: result.missing.length, backupId: result.backupId, others };
+        const state = { enrolled: true, missing: result.missing.length, backupId: result.backupId };
         await navigate(path, { replace: true, state });
       } catch (error) {
         // If the encrypted backup was stored, the owner can resume without typing anything again.

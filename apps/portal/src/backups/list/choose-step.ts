@@ -5,7 +5,18 @@ import type { BackupOverview } from '@wardkeep/client/browser';
  * Most important first. `mail` confirms her address. `warnings` is for an owner whom no email can reach, which may stay
  * so for good, and therefore follows the key file.
  */
-const KINDS = ['name', 'moved', 'checkIn', 'mail', 'keyFile', 'warnings', 'rehearsal', 'push', 'quantum'] as const;
+const KINDS = [
+  'name',
+  'moved',
+  'checkIn',
+  'change',
+  'mail',
+  'keyFile',
+  'warnings',
+  'rehearsal',
+  'push',
+  'quantum',
+] as const;
 const POSTPONED_MS = 30 * 86_400_000;
 
 export type StepKind = (typeof KINDS)[number];

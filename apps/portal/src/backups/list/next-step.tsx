@@ -6,9 +6,11 @@ import { CheckIns } from '../check-ins.js';
 import { NameChanges } from '../name-changes.js';
 import { PostQuantumOffer } from '../post-quantum.js';
 import { RehearsalReminder } from '../rehearsal/rehearsal-link.js';
+import { changesAmong, UnfinishedChanges } from '../unfinished-changes.js';
 import { Warnings } from '../warnings.js';
 import type { StepKind } from './choose-step.js';
 import { MovedNotice } from './federation-notices.js';
+import { isCurrent } from './item-state.js';
 import type { Listed, NextStep } from './use-next-step.js';
 
 /** One thing to do, and a button that leads through the others. */
@@ -18,10 +20,13 @@ export function NextStepSection(props: Listed & NextStep): React.JSX.Element | n
   if (step === undefined && waiting === 0) return null;
   const item = items.find(({ backup }) => backup.backupId === step?.backupId);
   const warnings = item && <Warnings backup={item.backup} health={item.health} federation={federation} isStep />;
+  const current = items.filter(isCurrent).map(({ backup }) => backup);
+  const changes = changesAmong(overview, current, federation.federationId);
   const content: Record<StepKind, React.ReactNode> = {
     name: <NameChanges backups={overview.backups} federationId={federation.federationId} />,
     moved: <MovedNotice federation={federation} />,
     checkIn: <CheckIns backups={overview.backups} federation={federation} />,
+    change: <UnfinishedChanges only={(change) => changes.some((each) => each.backupId === change.backupId)} />,
     mail: warnings,
     keyFile: <StorageWarning isStep />,
     warnings,

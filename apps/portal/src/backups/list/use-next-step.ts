@@ -9,6 +9,7 @@ import { unsavedRole } from '../../shell/stored-keys.js';
 import { useSavedKeys } from '../../shell/use-saved-keys.js';
 import { nameChangesIn } from '../name-changes.js';
 import { isRehearsalDue } from '../rehearsal/rehearsal-link.js';
+import { changesAmong } from '../unfinished-changes.js';
 import { useCheckUp } from '../use-check-up.js';
 import { warningStateOf } from '../warning-state.js';
 import { orderSteps, type Step, type StepKind } from './choose-step.js';
@@ -35,8 +36,8 @@ export interface NextStep {
 /** The steps that are done on this page, and then show their result. */
 const IN_PLACE: ReadonlySet<StepKind> = new Set(['checkIn', 'mail', 'keyFile', 'push']);
 
-/** The steps that she can put off for one visit only, because papers or waiting periods depend on them. */
-const PRESSING: ReadonlySet<StepKind> = new Set(['name', 'moved', 'checkIn']);
+/** The steps that she can put off for one visit only, because papers, heirs or waiting periods depend on them. */
+const PRESSING: ReadonlySet<StepKind> = new Set(['name', 'moved', 'checkIn', 'change']);
 
 const keyOf = (kind: StepKind): string => `wardkeep-postponed-${kind}`;
 
@@ -69,6 +70,7 @@ function useDueSteps(
     name,
     moved: moved !== null,
     checkIn: !isReportedDead && backups.some((backup) => isReviewDue(backup, now)),
+    change: changesAmong(overview, backups, federationId).length > 0,
     mail: current.find(hasAddressToConfirm)?.backup,
     keyFile: isFirst && isEvictable && unsavedRole(overview, saved) !== null,
     warnings: current.find((item) => lacksWarnings(item) && !hasAddressToConfirm(item))?.backup,

@@ -8,6 +8,7 @@ import { PendingActs } from '../../backups/notices/pending-acts.js';
 import { NameChanges } from '../../backups/name-changes.js';
 import { type Finding, findingsOf, wordingOf } from '../../backups/notices/findings.js';
 import { Ranked } from '../../backups/notices/ranked.js';
+import { UnfinishedChanges } from '../../backups/unfinished-changes.js';
 import { UnrestoredNotice } from '../../backups/unrestored-notice.js';
 import { useChecked } from '../../backups/use-check-up.js';
 import { useOverview } from '../../device/use-overview.js';
@@ -29,8 +30,6 @@ interface Arrival {
   readonly backupId?: string;
   /** Number of guardians that do not have their part yet. */
   readonly missing?: number;
-  /** Labels of the plan's items that the secret phrase is not known to open. */
-  readonly others?: readonly string[];
 }
 
 /** This page lists the items with these findings in cards of their own. */
@@ -144,7 +143,7 @@ function OutsideCard({ backups }: { readonly backups: readonly BackupOverview[] 
 function Inheritance({ overview, plans }: Plans): React.JSX.Element {
   const { t } = useTranslation(['app', 'later']);
   const format = useFormat();
-  const { backupId, missing = 0, others = [] } = (useLocation().state ?? {}) as Arrival;
+  const { backupId, missing = 0 } = (useLocation().state ?? {}) as Arrival;
   const added = overview.backups.find((backup) => backup.backupId === backupId);
   const current = useOverview().data;
   const outside = overview.backups.filter(({ heirs, endsAt }) => heirs === null && endsAt === null);
@@ -166,7 +165,7 @@ function Inheritance({ overview, plans }: Plans): React.JSX.Element {
   const kept = overview.backups.filter(({ endsAt }) => endsAt === null);
   const takenOver = overview.backups.filter((backup) => healthOf(backup)?.takenOver);
   const deleted = kept.filter((backup) => healthOf(backup)?.deletedFrom !== undefined);
-  const isOwn = (backup: BackupOverview): boolean =>
+  const isOwn = (backup: Pick<BackupOverview, 'backupId'>): boolean =>
     [...takenOver, ...deleted].every((each) => each.backupId !== backup.backupId);
   const labelsOf = (backups: readonly BackupOverview[]): string => format.list(backups.map(({ label }) => label));
   if (kept.length === 0) return <Navigate replace to="/inheritance/new" />;
@@ -182,11 +181,9 @@ function Inheritance({ overview, plans }: Plans): React.JSX.Element {
           <StorageWarning />
         </>
       )}
-      {others.length === 0 ? null : (
-        <Alert color="yellow" variant="light" icon={<Icon name="warning" />}>
-          {t('plan.otherPhrase', { labels: format.list(others) })}
-        </Alert>
-      )}
+      <UnfinishedChanges
+        only={(change) => isOwn(change) && (change.subject.endsWith('phrase') || added !== undefined)}
+      />
       <UnrestoredNotice />
       <OtherItemsNotice />
       {added?.newIdentity === undefined ? null : (

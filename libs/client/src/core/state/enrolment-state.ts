@@ -40,6 +40,18 @@ const vaultShareState = z.strictObject({
 });
 export type StoredVaultShare = z.output<typeof vaultShareState>;
 
+/**
+ * Which of its owner's changes a version has (docs/adr/devices.md). The numbers count changes on this device and follow
+ * from no text, so they test none. A missing number is 0.
+ */
+const changeNumbersState = z.strictObject({
+  memorable: z.int().min(0).optional(),
+  phrase: z.int().min(0).optional(),
+  /** The number of the first phrase among those that this one has replaced. Missing if it has replaced none. */
+  firstPhrase: z.int().min(0).optional(),
+});
+export type ChangeNumbers = z.output<typeof changeNumbersState>;
+
 /** A backup version as its owner signed it. */
 const signedVersion = {
   federationId: federationIdField,
@@ -63,6 +75,9 @@ const signedVersion = {
   contents: contentsState.optional(),
   /** Missing if the backup has none. */
   vaultShares: z.array(vaultShareState).optional(),
+  changeNumbers: changeNumbersState.optional(),
+  /** The heirs whom she has set out to remove while the item had its present phrase. */
+  formerHeirs: z.array(typedIdentity).optional(),
 };
 
 /** A committed backup that this device owns. */
@@ -73,6 +88,8 @@ export const backupState = z.strictObject({
   committedAt: timestampField,
   /** The owner's new name, while she is changing it. */
   newIdentity: typedIdentity.optional(),
+  /** A warning address that she wants for this item although her others have a different one. */
+  keptMail: z.string().max(254).optional(),
   /** Time at which a requested deletion takes effect. */
   endsAt: timestampField.optional(),
   /** For a will that was taken over unopened: the key that decrypts the former owner key's plan. */

@@ -8,6 +8,7 @@ import { requireChosen } from '../health/open-choice.js';
 import { requireStillOwn } from '../health/standing.js';
 import { fetchBackupReport, withNewest } from '../enrolment/latest-version.js';
 import { findRenewalAtStake } from '../enrolment/stored-enrolment.js';
+import { saveFormerHeirs } from '../life-events/former-heirs.js';
 import { openOwnBackup } from '../owner-statement.js';
 import { readPlan } from '../read-policy.js';
 import { comparePolicies } from './compare-policies.js';
@@ -59,8 +60,9 @@ export async function changePolicyChecked(
   change: PolicyChange & Consent,
 ): Promise<readonly GuardianOutcome[]> {
   await cryptoReady();
-  const { federation } = await openOwnBackup(context, change.backupId, change.federationId);
+  const { federation, ...own } = await openOwnBackup(context, change.backupId, change.federationId);
   const { consent, paths, plan } = change;
+  await saveFormerHeirs(context, own, plan);
   const ends = findRenewalAtStake(await readState(context), change.backupId)?.manifest ?? null;
   return amendPolicy(context, change, (newest, oldPlan, isPending) => {
     const differences = () => comparePolicies(newest, oldPlan, change, federation);

@@ -16,6 +16,8 @@ import { readPlan } from '../read-policy.js';
 /** Input to {@link commitRenewal}. */
 export interface NewVersionRequest extends EnrolRequest {
   readonly backupId: BackupId;
+  /** The owner means to replace her memorable information. It is then not rehearsed, and her other backups need it too. */
+  readonly isNewMemorable?: boolean | undefined;
 }
 
 /**

@@ -1,8 +1,21 @@
 /** Renews a backup only with the owner's consent to what the new version may lose. */
 import { cryptoReady, fromUtf8, type SigningKey } from '@wardkeep/crypto/internal';
-import { DEFAULT_INHERITANCE, parseEnvelopeOf, requireWholeName } from '@wardkeep/protocol/internal';
-import { readState, RefusedError, TooFewGuardiansError, type ClientContext } from '../../core/index.js';
+import {
+  DEFAULT_INHERITANCE,
+  EMPTY_PLAN,
+  findOwnerMail,
+  parseEnvelopeOf,
+  requireWholeName,
+} from '@wardkeep/protocol/internal';
+import {
+  readState,
+  RefusedError,
+  TooFewGuardiansError,
+  type ClientContext,
+  type StoredBackup,
+} from '../../core/index.js';
 import { findActs, withPendingPolicy } from '../acts/pending-acts.js';
+import { changeOtherItems, type OtherItemsReached } from '../change-contact-for-owner.js';
 import { requireChosen } from '../health/open-choice.js';
 import { isDeletedElsewhere, requireNotTakenOver } from '../health/standing.js';
 import { fetchBackupReport, withNewest } from '../enrolment/latest-version.js';
@@ -24,9 +37,12 @@ import type { ChangePreview, Difference, UnknownReason } from './difference.js';
 import { renewedLabel } from './renewed-label.js';
 
 /** Input to {@link previewRenewal} and {@link renew}. */
-export interface RenewRequest extends NewVersionRequest {
-  /** The owner means to replace her memorable information, so it is not rehearsed. */
-  readonly isNewMemorable?: boolean | undefined;
+export type RenewRequest = NewVersionRequest;
+
+/** Result of {@link renew}. */
+export interface RenewalResult extends EnrolmentResult {
+  /** Set if the renewal has changed her warning address, which her other items then get too. */
+  readonly otherItems?: OtherItemsReached;
 }
 
 /**
@@ -45,7 +61,8 @@ export interface RenewRequest extends NewVersionRequest {
  */
 export async function previewRenewal(context: ClientContext, request: RenewRequest): Promise<ChangePreview> {
   const renewal = await prepareRenewal(context, request);
-  return previewOf(await compareRenewal(context, renewal), renewal.consent);
+  const differences = await compareRenewal(context, renewal);
+  return previewOf(differences, renewal.consentFor(replacesMemorable(differences)));
 }
 
 /**
@@ -56,6 +73,7 @@ export async function previewRenewal(context: ClientContext, request: RenewReque
  *
  * The owner must have agreed to the differences. Without `consent` it makes the preview itself, and continues only if
  * nothing can be lost. An omitted label, policy, plan or warning address is kept, even if another of her devices set it.
+ * A new address goes to her other items too. For new memorable information or a new phrase, see `listUnfinishedChanges`.
  *
  * @example
  * ```ts
@@ -69,11 +87,30 @@ export async function previewRenewal(context: ClientContext, request: RenewReque
 export async function renew(
   context: ClientContext,
   { consent, ...request }: RenewRequest & Consent,
-): Promise<EnrolmentResult> {
+): Promise<RenewalResult> {
   const renewal = await prepareRenewal(context, request);
-  if (consent === undefined ? needsConsent(await compareRenewal(context, renewal)) : consent !== renewal.consent)
+  const isNewMemorable = await requireConsent(context, renewal, consent);
+  const result = await commitRenewal(context, { ...renewal.request, isNewMemorable });
+  const { stored, old, policy } = renewal;
+  const [before, after] = [old.knownPlan ?? EMPTY_PLAN, policy.plan ?? EMPTY_PLAN];
+  const mail = findOwnerMail(after);
+  const sharesAddress = ({ keptMail }: StoredBackup): boolean => keptMail === undefined;
+  if (mail === null || mail === findOwnerMail(before) || !sharesAddress(stored)) return result;
+  const change = { mail, language: after.owner.language };
+  return { ...result, otherItems: await changeOtherItems(context, { stored, before }, sharesAddress, change) };
+}
+
+const replacesMemorable = (differences: readonly Difference[]): boolean =>
+  differences.some(({ subject, change }) => subject === 'memorable' && change === 'replaced');
+
+/** @returns whether the preview found new memorable information. The consent says so, which saves a second rehearsal */
+async function requireConsent(context: ClientContext, renewal: Renewal, consent: string | undefined): Promise<boolean> {
+  if (consent === renewal.consentFor(true)) return true;
+  if (
+    consent === undefined ? needsConsent(await compareRenewal(context, renewal)) : consent !== renewal.consentFor(false)
+  )
     throw notConfirmed();
-  return commitRenewal(context, renewal.request);
+  return false;
 }
 
 type Renewal = Awaited<ReturnType<typeof prepareRenewal>>;
@@ -113,8 +150,9 @@ async function prepareRenewal(context: ClientContext, asked: RenewRequest) {
   const request = { ...asked, ...kept, inheritance, label };
   const policy = policyOf(request, inheritance?.policy, old.policy.number + 1);
   const replaces = [newest.manifest, newest.policy, old.isDeleted];
-  const consent = consentTo(context, { replaces, identity, memorable, secrets, phrase: heirs?.phrase, policy });
-  return { federation, old, request, secrets, policy, consent };
+  const change = { replaces, identity, memorable, secrets, phrase: heirs?.phrase, policy };
+  const consentFor = (isNewMemorable: boolean): string => consentTo(context, { ...change, isNewMemorable });
+  return { federation, stored, old, request, secrets, policy, consentFor };
 }
 
 async function compareRenewal(context: ClientContext, renewal: Renewal): Promise<Difference[]> {

@@ -45,6 +45,7 @@ import { withPendingPolicy } from '../acts/pending-acts.js';
 import { canonicalPhrase } from '../../secrets/secret-phrase.js';
 import { contentsOf } from '../changes/contents.js';
 import type { NamedSecrets, SecretToEnrol, VaultShareConflict } from '../inspect-vault-shares.js';
+import type { Lineage } from '../life-events/lineage.js';
 import { hasName, storedIdentityOf } from '../life-events/stored-identity.js';
 import { findOwnerKey, makeOwnerKey, type DeviceOwnerKey, getOwnerKey } from '../owner-key.js';
 import { buildCheckedSalt } from '../phrase-check.js';
@@ -101,6 +102,7 @@ export interface VersionNumbers {
   readonly replacedPolicy?: string | undefined;
   /** Set if a new backup gets a new owner key although the device has one. */
   readonly hasNewKey?: true;
+  readonly lineage?: Lineage;
 }
 
 /** The numbers of a new backup. */
@@ -203,6 +205,7 @@ export async function sealVersion(
     parcels: [...sealed.parcels].map(([index, parcel]) => ({ index, parcel })),
     payload: encodeBase64url(sealed.payload),
     contents: await contentsOf(backupId, await lookupId, secrets, claimKey),
+    ...numbers.lineage,
     receipts: [],
     ...(vaultShares.length === 0 ? {} : { vaultShares: [...vaultShares] }),
     commit: null,

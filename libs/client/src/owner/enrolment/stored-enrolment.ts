@@ -143,12 +143,16 @@ export async function saveBackup(context: ClientContext, entry: StoredEnrolment,
 function carriedOver(
   { backups }: DeviceState,
   entry: StoredEnrolment,
-): Pick<StoredBackup, 'newIdentity' | 'recentStatements'> {
+): Pick<StoredBackup, 'newIdentity' | 'keptMail' | 'recentStatements'> {
   const replaced = backups.find((old) => isSameBackup(old, entry));
   const recent = replaced?.recentStatements ?? [];
   const checkIn = recent.findLast((text) => parseEnvelope(text).body.type === 'check-in');
   const kept = recent.filter((text) => text === checkIn || parseEnvelope(text).body.type === 'veto');
-  return { newIdentity: replaced?.newIdentity, ...(kept.length > 0 && { recentStatements: kept }) };
+  return {
+    newIdentity: replaced?.newIdentity,
+    keptMail: replaced?.keptMail,
+    ...(kept.length > 0 && { recentStatements: kept }),
+  };
 }
 
 async function replace(context: ClientContext, entry: StoredEnrolment): Promise<void> {

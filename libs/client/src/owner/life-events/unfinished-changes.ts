@@ -1,0 +1,143 @@
+/** Finds the changes that have reached only some of an owner's items (docs/adr/devices.md). */
+import { cryptoReady } from '@wardkeep/crypto/internal';
+import {
+  identityInputOf,
+  parseEnvelopeOf,
+  type BackupId,
+  type FederationId,
+  type IdentityInput,
+} from '@wardkeep/protocol/internal';
+import { InputError, readState, type ClientContext, type DeviceState, type StoredBackup } from '../../core/index.js';
+import { mailOf } from '../confirm-mail.js';
+import { getOwnerKey } from '../owner-key.js';
+import { changeBackup } from '../owner-statement.js';
+import { openPolicy } from '../read-policy.js';
+import { hasPhrase } from '../test-secret-phrase.js';
+import { beneficiariesOf } from './beneficiary-effects.js';
+import { firstPhraseOf, hasMemorable, highestOf, numberOf, setNumbers } from './lineage.js';
+import { haveSameOwner, isAmong, mayBeSamePerson, mayHaveSameOwner } from './same-person.js';
+
+/** A change that one of her items still lacks. */
+export interface UnfinishedChange {
+  /**
+   * - `memorable`: another backup has got new memorable information. `renew` this one with it and `isNewMemorable`.
+   * - `phrase`: another item for the same heirs has a newer secret phrase. `renew` this one with that phrase.
+   * - `known-phrase`: an heir whom she has removed may know its phrase. `renew` it with a new one.
+   * - `mail`: another item has a different warning address. Ask which she wants, and call `changeContactForOwner`.
+   */
+  readonly subject: 'memorable' | 'phrase' | 'known-phrase' | 'mail';
+  readonly federationId: FederationId;
+  readonly backupId: BackupId;
+  /** The item that has the change, or for `mail` the newest conditions. Missing for `known-phrase`. */
+  readonly changedId?: BackupId;
+}
+
+interface Item extends StoredBackup {
+  readonly address: string | null;
+  readonly heirs: readonly IdentityInput[];
+}
+
+/**
+ * Lists what her items still lack of a new secret phrase, new memorable information or a new warning address. Each entry
+ * stands until the item has the change, or until {@link keepUnchanged}. Makes no request.
+ *
+ * @example
+ * ```ts
+ * for (const { subject, backupId } of await listUnfinishedChanges(context)) console.log(backupId, 'lacks', subject);
+ * ```
+ */
+export async function listUnfinishedChanges(context: ClientContext): Promise<readonly UnfinishedChange[]> {
+  await cryptoReady();
+  return unfinishedChangesIn(await readState(context), context.clock.now());
+}
+
+/** @param goneIds - items that a check-up has found taken over or deleted, and that neither need nor lead a change */
+export async function unfinishedChangesIn(
+  state: DeviceState,
+  now: number,
+  goneIds: readonly string[] = [],
+): Promise<UnfinishedChange[]> {
+  const kept = state.backups.filter(
+    ({ endsAt, backupId, ownerKey }) =>
+      endsAt === undefined && !goneIds.includes(backupId) && state.owners.some(({ key }) => key === ownerKey),
+  );
+  const items = await Promise.all(kept.map((stored) => readItem(state, stored)));
+  return items.flatMap((item) => {
+    const { federationId, backupId } = item;
+    const hers = items.filter((other) => mayHaveSameOwner(item, other, now));
+    const lacks = (subject: UnfinishedChange['subject'], changed: Item | undefined): UnfinishedChange[] =>
+      changed === undefined ? [] : [{ subject, federationId, backupId, changedId: changed.backupId }];
+    const phrase = lacks('phrase', findNewer(item, sharingPhrase(item, hers, now), 'phrase'));
+    const isKnown = phrase.length === 0 && isPhraseKnownToFormerHeir(item, now);
+    return [
+      ...phrase,
+      ...(isKnown ? [{ subject: 'known-phrase', federationId, backupId } as const] : []),
+      ...lacks('memorable', hasMemorable(item) ? findNewer(item, hers, 'memorable') : undefined),
+      ...lacks('mail', findOtherAddress(item, hers, now)),
+    ];
+  });
+}
+
+async function readItem(state: DeviceState, stored: StoredBackup): Promise<Item> {
+  const address = (await mailOf(state, stored))?.address ?? null;
+  const heirs = hasPhrase(stored) ? beneficiariesOf(await openPolicy(stored, getOwnerKey(state, stored))) : [];
+  return { ...stored, address, heirs };
+}
+
+function findNewer(item: Item, group: readonly Item[], subject: 'memorable' | 'phrase'): Item | undefined {
+  const highest = highestOf(group, subject);
+  return numberOf(item, subject) < highest ? group.find((each) => numberOf(each, subject) === highest) : undefined;
+}
+
+/** Items for other heirs have other phrases on purpose. So do items that name nobody, unless they once shared one. */
+function sharingPhrase(item: Item, hers: readonly Item[], now: number): Item[] {
+  const isForSameHeirs = (other: Item): boolean =>
+    other.heirs.length === item.heirs.length &&
+    other.heirs.every((heir) => isAmong(item.heirs, heir, now)) &&
+    (item.heirs.length > 0 || firstPhraseOf(other) === firstPhraseOf(item));
+  return hasPhrase(item)
+    ? hers.filter((other) => other.federationId === item.federationId && hasPhrase(other) && isForSameHeirs(other))
+    : [];
+}
+
+/** While nobody is named, the phrase alone opens nothing. */
+const isPhraseKnownToFormerHeir = ({ formerHeirs = [], heirs }: Item, now: number): boolean =>
+  heirs.length > 0 &&
+  formerHeirs.map(identityInputOf).some((former) => heirs.every((heir) => !mayBeSamePerson(former, heir, now)));
+
+/** An item without any address has its own warning. One that may be a spouse's is left alone. */
+function findOtherAddress(item: Item, hers: readonly Item[], now: number): Item | undefined {
+  const isShared = ({ address, keptMail }: Item): boolean => address !== null && address !== keptMail;
+  const signedAt = ({ policy }: Item): number => parseEnvelopeOf(policy, 'policy').body.issuedAt;
+  const [newest] = hers
+    .filter((other) => isShared(other) && haveSameOwner(item, other, now))
+    .sort((a, b) => signedAt(b) - signedAt(a));
+  return isShared(item) && newest?.address !== item.address ? newest : undefined;
+}
+
+/**
+ * Ends an unfinished change, because the owner wants the item as it is. A later change makes a new entry. Makes no request.
+ *
+ * @example
+ * ```ts
+ * for (const change of await listUnfinishedChanges(context)) if (await ownerDeclines(change)) await keepUnchanged(context, change);
+ * ```
+ * @throws InputError NOT_ENROLLED
+ */
+export async function keepUnchanged(
+  context: ClientContext,
+  { backupId, subject }: { readonly backupId: BackupId; readonly subject: UnfinishedChange['subject'] },
+): Promise<void> {
+  await cryptoReady();
+  const state = await readState(context);
+  const find = (id: string | undefined) => state.backups.find((each) => each.backupId === id);
+  const stored = find(backupId);
+  if (stored === undefined) throw new InputError('NOT_ENROLLED', 'this device has no such backup');
+  if (subject === 'mail') return changeBackup(context, stored, { keptMail: (await mailOf(state, stored))?.address });
+  if (subject !== 'memorable') await changeBackup(context, stored, { formerHeirs: undefined });
+  const changes = await unfinishedChangesIn(state, context.clock.now());
+  const changed = find(changes.find((each) => each.backupId === backupId && each.subject === subject)?.changedId);
+  if (changed === undefined || subject === 'known-phrase') return;
+  const first = subject === 'phrase' && { firstPhrase: firstPhraseOf(stored) };
+  await setNumbers(context, [stored], { [subject]: numberOf(changed, subject), ...first });
+}
