@@ -1,5 +1,5 @@
 import { ActionIcon, Button, Stack, Text } from '@mantine/core';
-import { useQuery } from '@tanstack/react-query';
+import { useMutation, useQuery } from '@tanstack/react-query';
 import { Icon, type IconName } from '@wardkeep/ui';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -60,7 +60,7 @@ function StatusLine({ federation, items, isAlarmed }: Listed & { readonly isAlar
 export function FederationBackups({ federation, overview }: Omit<Listed, 'items'>): React.JSX.Element {
   const { t } = useTranslation('later');
   const { federationId } = federation;
-  const { checkUp, forgetMoved } = useCheckUp(federationId);
+  const { checkUp } = useCheckUp(federationId);
   // Fetches new declarations and URLs. The client stores them, which updates the overview.
   useQuery({
     queryKey: ['refresh', federationId],
@@ -79,7 +79,12 @@ export function FederationBackups({ federation, overview }: Omit<Listed, 'items'
   const warnedOf = kind === 'mail' || kind === 'warnings' ? backupId : undefined;
   const [isMoveSeen, setMoveSeen] = useState(false);
   if (kind === 'moved' && !isMoveSeen) setMoveSeen(true);
-  useEffect(() => (isMoveSeen ? forgetMoved : undefined), [isMoveSeen, forgetMoved]);
+  // If this fails, she only sees the notice once more.
+  const { mutate: forgetMove } = useMutation({
+    mutationFn: () => portalClient().forgetMove(federationId),
+    networkMode: 'always',
+  });
+  useEffect(() => (isMoveSeen ? () => forgetMove() : undefined), [isMoveSeen, forgetMove]);
   return (
     <Stack gap="md">
       {items.length < overview.backups.length ? (

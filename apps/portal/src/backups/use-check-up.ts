@@ -1,15 +1,13 @@
 import {
   type QueryClient,
   queryOptions,
-  skipToken,
   useQueries,
   useQuery,
   useQueryClient,
   type UseQueryResult,
 } from '@tanstack/react-query';
-import type { CheckUpResult, EpochTransition } from '@wardkeep/client/internal';
+import type { CheckUpResult } from '@wardkeep/client/internal';
 import type { FederationView } from '@wardkeep/client/browser';
-import { useCallback } from 'react';
 import { useLocation } from 'react-router';
 import { portalClient } from '../device/client.js';
 import { renewPushAfterCheckUp } from '../offline-copy/push-query.js';
@@ -21,9 +19,6 @@ const UNHEARD_MS = 15_000;
 
 interface CheckUp {
   readonly checkUp: UseQueryResult<CheckUpResult>;
-  /** A change of guardians. The client reports it only once, so it is kept across pages until `forgetMoved`. */
-  readonly moved: EpochTransition | null;
-  readonly forgetMoved: () => void;
 }
 
 async function askGuardians(
@@ -31,7 +26,6 @@ async function askGuardians(
   federationId: FederationView['federationId'],
 ): Promise<CheckUpResult> {
   const found = await portalClient().checkUp(federationId);
-  if (found.moved !== null) queries.setQueryData(['moved', federationId], found.moved);
   renewPushAfterCheckUp(queries, found.moved !== null);
   return found;
 }
@@ -40,7 +34,7 @@ async function askGuardians(
 const checkUpQuery = (queries: QueryClient, federationId: FederationView['federationId'], page: string) =>
   queryOptions({
     queryKey: ['check-up', federationId, page],
-    // Not aborted when the page is left, or a change of guardians could be stored but never reported.
+    // Not aborted when the page is left, or push would not be renewed after a change of guardians.
     queryFn: async ({ queryKey }) => {
       const found = await askGuardians(queries, federationId);
       return keepWarnings(queries.getQueryData<CheckUpResult>(queryKey), found);
@@ -79,15 +73,5 @@ export const useHealths = (...request: Parameters<typeof useCheckUps>): CheckUpR
 /** Asks one federation's guardians about this device's backups, and again every minute. It is not a sign of life. */
 export function useCheckUp(federationId: FederationView['federationId']): CheckUp {
   const queries = useQueryClient();
-  const moved = useQuery<EpochTransition | null>({
-    queryKey: ['moved', federationId],
-    queryFn: skipToken,
-    gcTime: Infinity,
-  });
-  const checkUp = useQuery(checkUpQuery(queries, federationId, useLocation().pathname));
-  const forgetMoved = useCallback(
-    () => void queries.setQueryData(['moved', federationId], null),
-    [queries, federationId],
-  );
-  return { checkUp, moved: moved.data ?? null, forgetMoved };
+  return { checkUp: useQuery(checkUpQuery(queries, federationId, useLocation().pathname)) };
 }

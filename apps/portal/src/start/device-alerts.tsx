@@ -16,14 +16,16 @@ interface FederationProps {
 }
 
 function MovedLink({ federation }: FederationProps): React.JSX.Element | null {
-  return useCheckUp(federation.federationId).moved === null ? null : <AlertLink kind="moved" federation={federation} />;
+  return federation.moved === undefined ? null : <AlertLink kind="moved" federation={federation} />;
 }
 
 /** For a federation without findings. */
-function CheckHint({ federation: { federationId, name } }: FederationProps): React.JSX.Element | null {
+function CheckHint({ federation: { federationId, name, moved } }: FederationProps): React.JSX.Element | null {
   const { t } = useTranslation();
-  const { checkUp, moved } = useCheckUp(federationId);
-  return moved === null ? <Hint>{t(checkUp.isPending ? 'start.checking' : 'start.checked', { name })}</Hint> : null;
+  const { checkUp } = useCheckUp(federationId);
+  return moved === undefined ? (
+    <Hint>{t(checkUp.isPending ? 'start.checking' : 'start.checked', { name })}</Hint>
+  ) : null;
 }
 
 /** Checks this device's backups with their guardians, and warns of claims and other findings. */

@@ -55,6 +55,8 @@ export const OPERATIONS = {
   previewPolicyChange: shared(1),
   changePolicyChecked: shared(1),
   checkUp: shared(1),
+  /** Ends the federation's `moved`, once the owner has seen it. */
+  forgetMove: shared(1),
   checkIn: shared(2),
   checkInForOwner: shared(2),
   subscribeToPush: shared(1),

@@ -27,6 +27,7 @@ export { changePolicy } from '../owner/change-policy.js';
 export { checkInForOwner } from '../owner/check-in-for-owner.js';
 export { checkIn } from '../owner/check-in.js';
 export { checkUp } from '../check-up/check-up.js';
+export { forgetMove } from '../check-up/unseen-move.js';
 export { confirmMail } from '../owner/confirm-mail.js';
 export { dropEnrolment } from '../owner/drop-enrolment.js';
 export { chooseConditions, fetchConditions } from '../owner/choose-conditions.js';

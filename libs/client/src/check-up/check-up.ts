@@ -40,6 +40,7 @@ import {
 import { confirmActs } from './confirm-acts.js';
 import { findAttendedRestores, deathReports, otherBackupsIn, otherReleasesIn, versionInForce } from './findings.js';
 import { saveExposures } from './exposures.js';
+import { saveMove } from './unseen-move.js';
 import { haveOtherKeys } from '../core/other-keys.js';
 import { repeatForgottenVetoes } from './forgotten-vetoes.js';
 import { resendPendingVetoes } from '../owner/veto.js';
@@ -83,6 +84,8 @@ export async function checkUp(context: ClientContext, federationId?: FederationI
   const healths = (
     await Promise.all(perOwnerKey.map((each) => assessBackups(each, federationTime(context, known))))
   ).flat();
+  const moved = findEpochTransition(healths);
+  if (moved !== null) await saveMove(context, known.federationId, moved);
   await saveLearned(context, healths);
   for (const { stored, health } of healths) {
     if (health.isRecoverable && mayBeOutranked(stored)) await reaffirmPolicy(context, stored);
@@ -118,7 +121,7 @@ export async function checkUp(context: ClientContext, federationId?: FederationI
     clockAheadMs,
     ...reportedCorrection(context, known),
     outcomes: summarizeOutcomes(outcomes),
-    moved: findEpochTransition(healths),
+    moved,
     attended:
       firstKey === undefined ? null : findAttendedRestores(firstKey.federation.membership, healths.flatMap(pathsOf)),
   };

@@ -14,6 +14,7 @@ import {
 import { earlierFingerprints, type EpochFingerprint } from '../federation/fingerprints.js';
 import { readState, type ClientContext, type DeviceState, type JoinedFederation } from '../core/index.js';
 import { reportedCorrection } from '../core/clock-correction.js';
+import type { EpochTransition } from '../owner/health/result.js';
 
 /** A federation as plain data. */
 export interface FederationView {
@@ -46,6 +47,8 @@ export interface FederationView {
   readonly checkedAt: number | null;
   /** Milliseconds by which the device's clock was last found to be ahead, if it is wrong. */
   readonly clockCorrectedMs?: number;
+  /** A change of guardians that the owner has not seen yet. Her kit may name none of the present ones. */
+  readonly moved?: EpochTransition;
   /** True if this device has an enrolment token. */
   readonly canEnrol: boolean;
   /** True once q guardians have declared a wind-down. New enrolments are rejected; everything else still works. */
@@ -97,6 +100,7 @@ export function membershipView(
     earlierFingerprints: earlierFingerprints(membership),
     joinedAt: stored?.joinedAt ?? null,
     checkedAt: stored?.checkedAt ?? null,
+    ...(stored?.moved && { moved: stored.moved }),
     canEnrol: stored !== undefined && stored.token !== null,
     isWindingDown: isWindingDown(declared.keys(), membership),
   };

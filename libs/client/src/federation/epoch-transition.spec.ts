@@ -13,6 +13,8 @@ import {
   type InMemoryNodes,
 } from '@wardkeep/testing';
 import { checkUp } from '../check-up/check-up.js';
+import { forgetMove } from '../check-up/unseen-move.js';
+import { deviceOverview } from '../device/views.js';
 import { claimStatus } from '../claimant/claim-status.js';
 import { memoryStore, readState, type ClientContext, type DeviceStore } from '../core/index.js';
 import type { TooFewGuardiansError } from '../core/errors.js';
@@ -100,6 +102,10 @@ describe('when a reshare happens during an enrolment', () => {
     expect(first.moved).toEqual({ from: 1, to: 2, left: [2], joined: [6, 7] });
     expect(first.backups).toMatchObject([{ healthy: 6, isUnderHeld: false, isRecoverable: true }]);
     expect((await checkUp(device())).moved).toBeNull();
+    const unseen = async () => (await deviceOverview(device())).federations[0]!;
+    expect((await unseen()).moved).toEqual(first.moved);
+    await forgetMove(device(), (await unseen()).federationId);
+    expect((await unseen()).moved).toBeUndefined();
   });
 
   it('does not report a backup as healthy if no guardian shows a certified epoch part', async () => {

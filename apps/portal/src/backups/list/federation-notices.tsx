@@ -13,8 +13,9 @@ import { UnheardReasonNotice } from './unheard-reason-notice.js';
 export function MovedNotice({ federation }: { readonly federation: FederationView }): React.JSX.Element | null {
   const { t } = useTranslation();
   const format = useFormat();
-  const { checkUp, moved: move } = useCheckUp(federation.federationId);
-  if (move === null) return null;
+  const { checkUp } = useCheckUp(federation.federationId);
+  const { moved: move } = federation;
+  if (move === undefined) return null;
   const joined = federation.guardians.filter(({ index }) => move.joined.includes(index)).map(({ name }) => name);
   const changes = [
     joined.length === 0 ? '' : t('backups.movedJoined', { names: format.list(joined), count: joined.length }),

@@ -50,11 +50,11 @@ function lacksWarnings({ backup, health, state }: Item): boolean {
 }
 
 function useDueSteps(
-  { federation: { federationId }, overview, items }: Listed,
+  { federation: { federationId, moved }, overview, items }: Listed,
   postponedAt: (kind: StepKind) => number | null,
 ): readonly Step[] {
   const now = useNow(60_000);
-  const { checkUp, moved } = useCheckUp(federationId);
+  const { checkUp } = useCheckUp(federationId);
   // The alarm then has the check-in.
   const isReportedDead = useDeathReport(checkUp.data);
   const [saved] = useSavedKeys();
@@ -68,7 +68,7 @@ function useDueSteps(
   const isFirst = overview.backups[0]?.federationId === federationId;
   const due = {
     name,
-    moved: moved !== null,
+    moved: moved !== undefined,
     checkIn: !isReportedDead && backups.some((backup) => isReviewDue(backup, now)),
     change: changesAmong(overview, backups, federationId).length > 0,
     mail: current.find(hasAddressToConfirm)?.backup,

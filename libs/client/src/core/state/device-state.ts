@@ -38,6 +38,10 @@ const federationState = z.strictObject({
   checkedAt: timestampField,
   /** Known wind-down declarations. */
   windingDown: z.array(envelopeTextField).optional(),
+  /** The change of guardians that a check-up has found, until the owner has seen it. */
+  moved: z
+    .strictObject({ from: epochField, to: epochField, left: z.array(z.int()), joined: z.array(z.int()) })
+    .optional(),
   /** Enrolment token of the invite, if it had one. */
   token: secretField(16).nullable(),
 });
