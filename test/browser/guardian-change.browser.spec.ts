@@ -1,13 +1,23 @@
 // @tier full
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { changeState, type ClientContext } from '@wardkeep/client/internal';
 import type { Browser, Page } from 'playwright-core';
 import { enrolPerson } from '../e2e/support/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
-import { findUntranslated, launchChromium, Person, pressOn, Reviewer, importDeviceState } from './harness/index.js';
+import {
+  findUntranslated,
+  goHome,
+  launchChromium,
+  Person,
+  pressOn,
+  Reviewer,
+  importDeviceState,
+} from './harness/index.js';
 import { overrideResponseOnce, type ResponseOverride } from './harness/override-worker-response.js';
 
 let browser: Browser;
 let federation: RunningFederation;
+let device: ClientContext;
 let owner: Person;
 const reviewer = new Reviewer();
 let page: Page;
@@ -20,6 +30,19 @@ async function openBackupsWithCheckUp(instead: ResponseOverride): Promise<void> 
   page = await owner.replace(page);
   await overrideResponseOnce(page, 'checkUp', instead);
   await page.goto(`${federation.at(1).url}/#/backups`);
+}
+
+/** From the start page of a phone on which an earlier check-up has found a change, to her backups. */
+async function followMove(change: { left: number[]; joined: number[] }): Promise<void> {
+  const moved = { from: 1, to: 2, ...change };
+  await changeState(device, (state) => ({
+    ...state,
+    federations: state.federations.map((each) => ({ ...each, moved })),
+  }));
+  await page.close();
+  page = await importDeviceState(await Person.with(browser), federation.at(1).url, device);
+  await page.reload();
+  await page.getByRole('link', { name: /^Your guardians have changed/ }).click();
 }
 
 /** Looks at the page in both languages, and finds no English in Spanish. */
@@ -36,7 +59,7 @@ beforeAll(async () => {
     launchChromium(),
     RunningFederation.found({ inProcess: true, guardians: 3 }),
   ]);
-  const { device } = await enrolPerson(federation);
+  ({ device } = await enrolPerson(federation));
   owner = await Person.with(browser);
   page = await importDeviceState(owner, federation.at(1).url, device);
 });
@@ -49,7 +72,7 @@ describe('when a check-up finds that guardians have changed', () => {
   const notice = () => page.getByRole('status', { name: 'Your guardians have changed' });
 
   it('names the guardians that joined, counts those that left, and gives advice', async () => {
-    await openBackupsWithCheckUp({ fields: { moved: { from: 1, to: 2, left: [7], joined: [2, 3] } } });
+    await followMove({ left: [7], joined: [2, 3] });
     await expectText(HOLD);
     const text = await notice().innerText();
     expect(text).toContain('Guardian 2 and Guardian 3 have joined. 1 guardian has left.');
@@ -70,17 +93,14 @@ describe('when a check-up finds that guardians have changed', () => {
     await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
   });
 
-  it('carries a change that the start page found over to the backups page', async () => {
-    page = await owner.replace(page);
-    await overrideResponseOnce(page, 'checkUp', { fields: { moved: { from: 1, to: 2, left: [7], joined: [] } } });
-    await page.goto(federation.at(1).url);
-    await page.getByRole('link', { name: /^Your guardians have changed/ }).click();
-    await expectText(HOLD);
-    expect(await notice().innerText()).toContain('1 guardian has left.');
+  it('drops the notice once she has seen it and moved on', async () => {
+    await goHome(page);
+    await expectText('has no claims to warn you about');
+    expect(await page.getByText('Your guardians have changed').count()).toBe(0);
   });
 
   it('names no guardian after a refresh, and advises printing a new kit', async () => {
-    await openBackupsWithCheckUp({ fields: { moved: { from: 1, to: 2, left: [], joined: [] } } });
+    await followMove({ left: [], joined: [] });
     await expectText(HOLD);
     const text = await notice().innerText();
     expect(text).not.toMatch(/joined|left/);
