@@ -114,7 +114,8 @@ export {
 export { ownerDefaults, type OwnerDefaults, type OwnerDefaultsRequest } from './owner/life-events/owner-defaults.js';
 export { namesOwnerAsHeir } from './owner/life-events/own-heir.js';
 export type { NameChange } from './owner/life-events/same-person.js';
-export { keepUnchanged, listUnfinishedChanges, type UnfinishedChange } from './owner/life-events/unfinished-changes.js';
+export { keepUnchanged } from './owner/life-events/keep-unchanged.js';
+export { listUnfinishedChanges, type UnfinishedChange } from './owner/life-events/unfinished-changes.js';
 export { nameExecutors, type ExecutorInput, type NamedExecutors } from './owner/name-executors.js';
 export { rehearse, type RehearsalRequest, type RehearsalResult } from './owner/rehearse.js';
 export { testSecretPhrase, type SecretPhraseMatch, type SecretPhraseTest } from './owner/test-secret-phrase.js';

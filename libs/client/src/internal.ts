@@ -100,6 +100,7 @@ export * from './owner/inspect-vault-shares.js';
 export * from './owner/join-and-enrol.js';
 export * from './owner/life-events/beneficiary-effects.js';
 export * from './owner/life-events/change-beneficiaries.js';
+export * from './owner/life-events/keep-unchanged.js';
 export * from './owner/life-events/leave-backup.js';
 export * from './owner/life-events/name-change.js';
 export * from './owner/life-events/own-heir.js';

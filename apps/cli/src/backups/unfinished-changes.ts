@@ -47,7 +47,7 @@ export function addKeepCommand(program: Command, session: Session): void {
         if (subject !== 'memorable' && subject !== 'phrase' && subject !== 'mail')
           throw new CliError('USAGE', 'say what to keep: memorable, phrase or mail');
         const { backupId } = await chooseOwnBackup(context, call.options.backup);
-        await keepUnchanged(context, { backupId, subject });
+        await keepUnchanged(context, backupId, subject);
         const unfinishedChanges = await listUnfinishedChanges(context);
         return {
           json: { backupId, subject, unfinishedChanges },

@@ -35,7 +35,7 @@ function ChangeCard({ subject, backup, changed }: CardProps): React.JSX.Element 
         <Button
           variant="default"
           loading={task.isRunning}
-          onClick={() => void task.run((client, options) => client.keepUnchanged({ backupId, subject }, options))}
+          onClick={() => void task.run((client, options) => client.keepUnchanged(backupId, subject, options))}
         >
           {t('catchUp.keep')}
         </Button>

@@ -21,6 +21,7 @@ export { requestErasure } from '../owner/request-erasure.js';
 export { enrol } from '../owner/enrol.js';
 export { joinAndEnrol } from '../owner/join-and-enrol.js';
 export { previewBeneficiaryChange } from '../owner/life-events/change-beneficiaries.js';
+export { keepUnchanged } from '../owner/life-events/keep-unchanged.js';
 export { prepareInheritance } from '../owner/life-events/leave-backup.js';
 export { nameExecutors } from '../owner/name-executors.js';
 export { rehearse } from '../owner/rehearse.js';

@@ -77,7 +77,7 @@ export const OPERATIONS = {
   listNameChanges: shared(0),
   endNameChange: shared(1),
   listUnfinishedChanges: shared(0),
-  keepUnchanged: shared(1),
+  keepUnchanged: shared(2),
   readPolicy: shared(2),
   fetchPolicy: shared(2),
   fetchConditions: shared(2),

@@ -13,7 +13,7 @@ import { ClientError, InputError, readState, type ClientContext, type StoredBack
 import { changeOwnerContact, type ChangeOwnerContactInput } from './change-owner-contact.js';
 import { findRenewalAtStake } from './enrolment/stored-enrolment.js';
 import { haveSameOwner, mayHaveSameOwner } from './life-events/same-person.js';
-import { keepUnchanged } from './life-events/unfinished-changes.js';
+import { keepUnchanged } from './life-events/keep-unchanged.js';
 import { getOwnerKey } from './owner-key.js';
 import { changeBackup, openOwnBackup } from './owner-statement.js';
 import { readPlan } from './read-policy.js';
@@ -58,7 +58,7 @@ export async function changeContactForOwner(
   const before = (await readPlan(stored, owner)) ?? EMPTY_PLAN;
   await changeOwnerContact(context, input);
   if (isForOneItem === true) {
-    await keepUnchanged(context, { backupId, subject: 'mail' });
+    await keepUnchanged(context, backupId, 'mail');
     return { changed: [], missed: [] };
   }
   if (stored.keptMail !== undefined) await changeBackup(context, stored, { keptMail: undefined });

@@ -2,7 +2,6 @@
 import { cryptoReady, decodeBase64url, type SecretBytes } from '@wardkeep/crypto/internal';
 import {
   normalizeMemorable,
-  parseEnvelopeOf,
   planKeyOf,
   type BackupId,
   type FederationId,
@@ -15,6 +14,7 @@ import type { DeviceOwnerKey } from './owner-key.js';
 import { openOwnBackup } from './owner-statement.js';
 import { matchesCheckedSalt } from './phrase-check.js';
 import { isUnopenedWill } from './unopened-will.js';
+import { hasPhrase, pathsOfVersion } from './version-locks.js';
 
 /** Input to {@link testSecretPhrase}. */
 export interface SecretPhraseTest {
@@ -57,13 +57,6 @@ export async function testSecretPhrase(context: ClientContext, test: SecretPhras
   }
 }
 
-const heirsPathOf = ({ manifest }: Pick<StoredBackup, 'manifest'>) =>
-  parseEnvelopeOf(manifest, 'manifest').body.header.paths.inheritance;
-
-/** Whether heirs need a secret phrase for a version. */
-export const hasPhrase = (version: Pick<StoredBackup, 'manifest'>): boolean =>
-  heirsPathOf(version)?.unlock === 'phrase';
-
 /**
  * Tests a phrase against a stored version. Makes no request, and takes one call of Argon2id.
  *
@@ -74,7 +67,7 @@ export async function matchPhrase(
   owner: DeviceOwnerKey,
   phrase: SecretBytes,
 ): Promise<SecretPhraseMatch> {
-  const path = heirsPathOf(stored);
+  const path = pathsOfVersion(stored).inheritance;
   if (path?.unlock !== 'phrase' || isUnopenedWill(stored)) return 'unknown';
   const planKey = planKeyOf(owner.key, stored.backupId, suiteOfManifest(stored.manifest));
   // Between a recovery and the renewal, the version still has the former owner's plan key.

@@ -21,7 +21,7 @@ import { findWalletBackup, isUpToDate } from './held-wallet.js';
 import { inTurn } from './in-turn.js';
 import { byUrgency, checkUpNotices, pendingNotice, type WalletNotice } from './notices.js';
 import { codeOf, finishPending, finishRestores, type Exclusively } from './pending-work.js';
-import { hasPhrase } from '../owner/test-secret-phrase.js';
+import { hasPhrase } from '../owner/version-locks.js';
 
 /**
  * Finishes pending work, runs a check-up, and returns what the user must be shown, most urgent first. Call it whenever

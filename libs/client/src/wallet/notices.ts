@@ -59,7 +59,7 @@ type BackupNotice =
       isRecoveryForgotten?: true;
       wallet?: number;
     }
-  /** It lacks a change that she made to another item: see `UnfinishedChange`. Pass this notice to `keepUnchanged` if she wants it so. */
+  /** It lacks her new memorable information, phrase or address, or a removed heir may know its phrase. If she wants it so, call `keepUnchanged`. */
   | { type: 'change-unfinished'; subject: 'memorable' | 'phrase' | 'known-phrase' | 'mail' }
   /** The backup was made `withoutSpare`, and still has none. She must keep her own copy. */
   | { type: 'no-spare' }

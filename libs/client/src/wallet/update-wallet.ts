@@ -3,7 +3,6 @@ import { encodeBase64url, SecretBytes, utf8, type SigningKey } from '@wardkeep/c
 import {
   FEDIMINT_WALLET_KIND,
   identityInputOf,
-  parseEnvelopeOf,
   usualFedimintInvites,
   type BackupSecret,
   type IdentityInput,
@@ -27,12 +26,11 @@ import { fetchPolicy } from '../owner/fetch-policy.js';
 import { openOwnBackup } from '../owner/owner-statement.js';
 import { rehearseWith } from '../owner/rehearse.js';
 import { commitRenewal } from '../owner/changes/commit-renewal.js';
-import { hasPhrase, testSecretPhrase } from '../owner/test-secret-phrase.js';
+import { testSecretPhrase } from '../owner/test-secret-phrase.js';
+import { hasPhrase, pathsOfVersion } from '../owner/version-locks.js';
 import { isInviteNote, isUpToDate, type HeldWallet } from './held-wallet.js';
 import { byFederation, factsOf } from '../secrets/fedimint/invite-summary.js';
 import type { ProtectWalletRequest } from './protection.js';
-
-const pathsOf = ({ manifest }: StoredBackup) => parseEnvelopeOf(manifest, 'manifest').body.header.paths;
 
 const wouldLose = (reason: string): InputError =>
   new InputError('CHANGE_NOT_CONFIRMED', `the backup was not updated: ${reason}`);
@@ -99,7 +97,7 @@ async function confirmMemorable(
   const [key] = keys;
   if (key === undefined)
     throw new InputError('MEMORABLE_UNCONFIRMED', `the memorable information cannot be rehearsed: ${result.outcome}`);
-  if (encodeBase64url(key.publicKey) !== pathsOf(stored).recovery?.claimKey) throw renewedElsewhere();
+  if (encodeBase64url(key.publicKey) !== pathsOfVersion(stored).recovery?.claimKey) throw renewedElsewhere();
   return key;
 }
 

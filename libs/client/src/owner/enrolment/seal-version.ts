@@ -45,7 +45,7 @@ import { withPendingPolicy } from '../acts/pending-acts.js';
 import { canonicalPhrase } from '../../secrets/secret-phrase.js';
 import { contentsOf } from '../changes/contents.js';
 import type { NamedSecrets, SecretToEnrol, VaultShareConflict } from '../inspect-vault-shares.js';
-import type { Lineage } from '../life-events/lineage.js';
+import type { Lineage } from '../life-events/change-numbers.js';
 import { hasName, storedIdentityOf } from '../life-events/stored-identity.js';
 import { findOwnerKey, makeOwnerKey, type DeviceOwnerKey, getOwnerKey } from '../owner-key.js';
 import { buildCheckedSalt } from '../phrase-check.js';
@@ -102,6 +102,7 @@ export interface VersionNumbers {
   readonly replacedPolicy?: string | undefined;
   /** Set if a new backup gets a new owner key although the device has one. */
   readonly hasNewKey?: true;
+  /** Which of her changes the version has. */
   readonly lineage?: Lineage;
 }
 

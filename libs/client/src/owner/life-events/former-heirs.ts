@@ -4,7 +4,7 @@ import type { ClientContext, StoredBackup } from '../../core/index.js';
 import type { DeviceOwnerKey } from '../owner-key.js';
 import { changeBackup } from '../owner-statement.js';
 import { readPlan } from '../read-policy.js';
-import { hasPhrase } from '../test-secret-phrase.js';
+import { hasPhrase } from '../version-locks.js';
 import { isAmong } from './same-person.js';
 
 /** Call this before a new plan is sent, which may take effect although the call fails. A person counts only once he is gone from the policy. */

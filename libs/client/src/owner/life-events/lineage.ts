@@ -5,16 +5,15 @@
  * gets 1, and the seed is now behind. When she renews the seed, the phrase that she types matches the will, so the seed gets 1 too.
  */
 import { SecretBytes } from '@wardkeep/crypto/internal';
-import { normalizeMemorable, parseEnvelopeOf, type BackupId } from '@wardkeep/protocol/internal';
-import { changeState, readState, type ClientContext, type DeviceState, type StoredBackup } from '../../core/index.js';
-import type { ChangeNumbers } from '../../core/state/enrolment-state.js';
+import { normalizeMemorable, type BackupId } from '@wardkeep/protocol/internal';
+import { readState, type ClientContext, type DeviceState, type StoredBackup } from '../../core/index.js';
 import { canonicalPhrase } from '../../secrets/secret-phrase.js';
 import { getOwnerKey } from '../owner-key.js';
-import { hasPhrase, matchPhrase, type SecretPhraseMatch } from '../test-secret-phrase.js';
+import { matchPhrase, type SecretPhraseMatch } from '../test-secret-phrase.js';
+import { hasMemorable, hasPhrase } from '../version-locks.js';
+import { firstPhraseOf, highestOf, numberOf, setNumbers, type Lineage } from './change-numbers.js';
 import { mayHaveSameOwner } from './same-person.js';
 import { storedIdentityOf } from './stored-identity.js';
-
-export type Lineage = Pick<StoredBackup, 'changeNumbers' | 'formerHeirs'>;
 
 interface NewVersion {
   readonly identity: Parameters<typeof storedIdentityOf>[1];
@@ -29,17 +28,6 @@ interface Items {
   /** Her other items. */
   readonly others: readonly StoredBackup[];
 }
-
-export const numberOf = ({ changeNumbers }: Lineage, subject: 'memorable' | 'phrase'): number =>
-  changeNumbers?.[subject] ?? 0;
-
-export const firstPhraseOf = (item: Lineage): number => item.changeNumbers?.firstPhrase ?? numberOf(item, 'phrase');
-
-export const highestOf = (items: readonly Lineage[], subject: 'memorable' | 'phrase'): number =>
-  Math.max(0, ...items.map((item) => numberOf(item, subject)));
-
-export const hasMemorable = ({ manifest }: Pick<StoredBackup, 'manifest'>): boolean =>
-  parseEnvelopeOf(manifest, 'manifest').body.header.paths.recovery?.unlock === 'memorable';
 
 /** @param backupId - null for a new item */
 export async function lineageOf(
@@ -111,19 +99,4 @@ async function matchAll(
   } finally {
     phrase.wipe();
   }
-}
-
-export async function setNumbers(
-  context: Pick<ClientContext, 'store'>,
-  items: readonly Pick<StoredBackup, 'backupId'>[],
-  numbers: ChangeNumbers,
-): Promise<void> {
-  await changeState(context, (state) => ({
-    ...state,
-    backups: state.backups.map((item) =>
-      items.some(({ backupId }) => backupId === item.backupId)
-        ? { ...item, changeNumbers: { ...item.changeNumbers, ...numbers } }
-        : item,
-    ),
-  }));
 }

@@ -16,7 +16,8 @@ import { enrol, type EnrolRequest } from '../enrol.js';
 import { nameExecutors } from '../name-executors.js';
 import { resumeEnrolment } from '../resume-enrolment.js';
 import { previewBeneficiaryChange } from './change-beneficiaries.js';
-import { keepUnchanged, listUnfinishedChanges } from './unfinished-changes.js';
+import { keepUnchanged } from './keep-unchanged.js';
+import { listUnfinishedChanges } from './unfinished-changes.js';
 
 const person = (givenNames: string, dateOfBirth: string) => ({ surname: 'Müller', givenNames, dateOfBirth });
 const [ANNA, KARL] = [person('Anna', '1980-02-03'), person('Karl', '1978-06-07')];
@@ -82,7 +83,7 @@ describe('when one item gets a new secret phrase', () => {
     await add(anyone('a phrase of its own'));
     await renewWith(first, anyone(NEW));
     expect(await unfinished()).toEqual([['phrase', second]]);
-    await keepUnchanged(device, { backupId: second, subject: 'phrase' });
+    await keepUnchanged(device, second, 'phrase');
     expect(await unfinished()).toEqual([]);
   });
 
@@ -134,7 +135,7 @@ describe('when one backup gets new memorable information', () => {
   it('stores nothing that depends on the text, and reminds her again after a later change', async () => {
     const [first, second] = [await add(), await add()];
     await renewWith(first, changed);
-    await keepUnchanged(device, { backupId: second, subject: 'memorable' });
+    await keepUnchanged(device, second, 'memorable');
     expect(await unfinished()).toEqual([]);
     await renewWith(first, { ...changed, memorable: 'fifth stove' });
     expect(await unfinished()).toEqual([['memorable', second]]);

@@ -7,14 +7,12 @@ import {
   type FederationId,
   type IdentityInput,
 } from '@wardkeep/protocol/internal';
-import { InputError, readState, type ClientContext, type DeviceState, type StoredBackup } from '../../core/index.js';
+import { readState, type ClientContext, type DeviceState, type StoredBackup } from '../../core/index.js';
 import { mailOf } from '../confirm-mail.js';
 import { getOwnerKey } from '../owner-key.js';
-import { changeBackup } from '../owner-statement.js';
-import { openPolicy } from '../read-policy.js';
-import { hasPhrase } from '../test-secret-phrase.js';
-import { beneficiariesOf } from './beneficiary-effects.js';
-import { firstPhraseOf, hasMemorable, highestOf, numberOf, setNumbers } from './lineage.js';
+import { readPlan } from '../read-policy.js';
+import { hasMemorable, hasPhrase } from '../version-locks.js';
+import { firstPhraseOf, highestOf, numberOf } from './change-numbers.js';
 import { haveSameOwner, isAmong, mayBeSamePerson, mayHaveSameOwner } from './same-person.js';
 
 /** A change that one of her items still lacks. */
@@ -39,7 +37,7 @@ interface Item extends StoredBackup {
 
 /**
  * Lists what her items still lack of a new secret phrase, new memorable information or a new warning address. Each entry
- * stands until the item has the change, or until {@link keepUnchanged}. Makes no request.
+ * stands until the item has the change, or until `keepUnchanged`. Makes no request.
  *
  * @example
  * ```ts
@@ -80,7 +78,8 @@ export async function unfinishedChangesIn(
 
 async function readItem(state: DeviceState, stored: StoredBackup): Promise<Item> {
   const address = (await mailOf(state, stored))?.address ?? null;
-  const heirs = hasPhrase(stored) ? beneficiariesOf(await openPolicy(stored, getOwnerKey(state, stored))) : [];
+  const plan = hasPhrase(stored) ? await readPlan(stored, getOwnerKey(state, stored)) : null;
+  const heirs = (plan?.executors ?? []).map(({ identity }) => identityInputOf(identity));
   return { ...stored, address, heirs };
 }
 
@@ -113,31 +112,4 @@ function findOtherAddress(item: Item, hers: readonly Item[], now: number): Item 
     .filter((other) => isShared(other) && haveSameOwner(item, other, now))
     .sort((a, b) => signedAt(b) - signedAt(a));
   return isShared(item) && newest?.address !== item.address ? newest : undefined;
-}
-
-/**
- * Ends an unfinished change, because the owner wants the item as it is. A later change makes a new entry. Makes no request.
- *
- * @example
- * ```ts
- * for (const change of await listUnfinishedChanges(context)) if (await ownerDeclines(change)) await keepUnchanged(context, change);
- * ```
- * @throws InputError NOT_ENROLLED
- */
-export async function keepUnchanged(
-  context: ClientContext,
-  { backupId, subject }: { readonly backupId: BackupId; readonly subject: UnfinishedChange['subject'] },
-): Promise<void> {
-  await cryptoReady();
-  const state = await readState(context);
-  const find = (id: string | undefined) => state.backups.find((each) => each.backupId === id);
-  const stored = find(backupId);
-  if (stored === undefined) throw new InputError('NOT_ENROLLED', 'this device has no such backup');
-  if (subject === 'mail') return changeBackup(context, stored, { keptMail: (await mailOf(state, stored))?.address });
-  if (subject !== 'memorable') await changeBackup(context, stored, { formerHeirs: undefined });
-  const changes = await unfinishedChangesIn(state, context.clock.now());
-  const changed = find(changes.find((each) => each.backupId === backupId && each.subject === subject)?.changedId);
-  if (changed === undefined || subject === 'known-phrase') return;
-  const first = subject === 'phrase' && { firstPhrase: firstPhraseOf(stored) };
-  await setNumbers(context, [stored], { [subject]: numberOf(changed, subject), ...first });
 }
