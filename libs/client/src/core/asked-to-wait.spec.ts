@@ -9,7 +9,8 @@ import { deviceOf, inviteTo } from '../federation/epoch-transition.fixture.js';
 import { join } from '../federation/join.js';
 import { listUnreachableGuardians } from '../federation/list-unreachable-guardians.js';
 import { enrolledOwner } from '../owner/enrolled-owner.fixture.js';
-import { pendingVetoesOf, veto } from '../owner/veto.js';
+import { pendingActsOf } from '../owner/acts/pending-acts.js';
+import { veto } from '../owner/veto.js';
 import { type ClientContext, type DeviceStore, memoryStore, readState } from './index.js';
 import { refreshFederation } from './refresh-federation.js';
 
@@ -67,7 +68,7 @@ describe('when every guardian asks to wait', () => {
 
   it('keeps a rate-limited veto pending', async () => {
     await expect(veto(limited(), { claimId: CLAIM, backupId })).rejects.toMatchObject(REASON);
-    expect(pendingVetoesOf(await readState({ store }))).toHaveLength(1);
+    expect(pendingActsOf(await readState({ store }))).toHaveLength(1);
   });
 
   it.each(['STATEMENTS_TOO_FAST', 'DATABASE_PUT_BACK'])('keeps a veto pending whose own result is %s', async (code) => {
@@ -76,6 +77,6 @@ describe('when every guardian asks to wait', () => {
       nodes.transport.nodes.set(url, { ...script, carry: () => ({ results, epoch: 1 }) });
     const sent = veto(deviceOf(store, nodes.transport), { claimId: CLAIM, backupId });
     await expect(sent).rejects.toMatchObject({ ...REASON, code });
-    expect(pendingVetoesOf(await readState({ store }))).toHaveLength(1);
+    expect(pendingActsOf(await readState({ store }))).toHaveLength(1);
   });
 });
