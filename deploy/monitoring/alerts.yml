@@ -201,6 +201,13 @@ groups:
           summary: Copies have vanished from your storage
           description: Your node did not delete or change them. Find out who or what did, such as a clean-up rule or someone with your password. Then confirm that on the share files page.
 
+      - alert: WardkeepExposedStorageKey
+        expr: wardkeep_condition{condition="exposed-storage-key"} == 1
+        labels: { severity: warning }
+        annotations:
+          summary: Revoke your storage's keys from before the theft
+          description: With them, a thief can delete or replace your copies, and a new account password does not stop him. On your provider's website, delete every old key and app password, and remove rclone from the connected apps. Then give your node a new key.
+
       - alert: WardkeepSharedStorage
         expr: wardkeep_condition{condition="shared-storage"} == 1
         labels: { severity: warning }

@@ -56,6 +56,16 @@ pub enum ClaimKind {
     Recovery,
 }
 
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+#[serde(rename_all = "kebab-case")]
+pub enum ChangeSubject {
+    KnownPhrase,
+    Mail,
+    Memorable,
+    Phrase,
+}
+
 /// Why no mail would warn the owner of a claim.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
@@ -67,11 +77,57 @@ pub enum NoWarningReason {
     NoSender,
 }
 
+/// What a signed act does.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+#[serde(rename_all = "kebab-case")]
+pub enum ActType {
+    /// Tells the guardians that the owner is alive.
+    CheckIn,
+    /// Opens a claim.
+    Claim,
+    /// Deletes a backup.
+    Deletion,
+    /// Asks the guardians to erase what is deleted or replaced.
+    ErasureRequest,
+    /// Joins another heir's claim.
+    Join,
+    /// Changes the conditions, the heirs or the address for warnings.
+    Policy,
+    /// Withdraws a claim.
+    Withdraw,
+}
+
 /// Something that the user must be shown. Times are in milliseconds since 1970. Later releases may add types.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 #[serde(tag = "type", rename_all = "kebab-case", rename_all_fields = "camelCase")]
 pub enum WalletNotice {
+    /// She has sent another signed act, which too few guardians have confirmed. It may take effect. When she asks,
+    /// call `resend_act`.
+    #[non_exhaustive]
+    ActPending {
+        /// What it does.
+        act: ActType,
+        /// Identifies the act.
+        act_id: String,
+        /// `None` if a claimant or an heir has signed it.
+        backup_id: Option<String>,
+        /// The Wardkeep federation, not a Fedimint one.
+        federation_id: String,
+        /// When it was signed.
+        signed_at: u64,
+    },
+    /// It lacks her new memorable information, phrase or address, or a removed heir may know its phrase. If she
+    /// wants it so, call `keep_unchanged`.
+    #[non_exhaustive]
+    ChangeUnfinished {
+        /// Identifies the backup or will, in all its versions.
+        backup_id: String,
+        /// The Wardkeep federation, not a Fedimint one.
+        federation_id: String,
+        subject: ChangeSubject,
+    },
     /// A thief may have changed the conditions of a restored item. Show `fetch_conditions`, then call
     /// `choose_conditions`.
     #[non_exhaustive]
@@ -293,6 +349,9 @@ pub enum WalletNotice {
         /// again.
         #[serde(default, skip_serializing_if = "std::ops::Not::not")]
         is_recovery_forgotten: bool,
+        /// With `is_lost`: this earlier version opens instead, with the secrets, words and heirs of its time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        older_version: Option<u64>,
         /// The position of the wallet among those given to `check_wallets`.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         wallet: Option<usize>,

@@ -254,6 +254,7 @@ crate::error::error_codes! {
     StateEarlyFormat = "STATE_EARLY_FORMAT": "The device state is in the early format.",
     StateMalformed = "STATE_MALFORMED": "The stored or exported device state cannot be parsed.",
     StateNotEmpty = "STATE_NOT_EMPTY": "An import would replace existing device state.",
+    StateOutdated = "STATE_OUTDATED": "A move omits statements that the guardians no longer return.",
     StateUnsupported = "STATE_UNSUPPORTED": "The device state was written by a newer version.",
     StatementMalformed = "STATEMENT_MALFORMED": "A statement does not match the schema of its type.",
     StatementNotAccepted = "STATEMENT_NOT_ACCEPTED": "This endpoint does not accept statements of this type.",

@@ -25,8 +25,9 @@ impl Client {
     /// thief of the device could test memorable information offline.
     ///
     /// It also erases the claim's session keys, if q guardians confirm that the claim has no other backup to open,
-    /// and all that it opened are saved and rotated. While a will waits they stay, and the `check_up` after its
-    /// take-over erases them. An inheritance claim is left as it is.
+    /// and all that it opened are saved and rotated. If a will still waits or a guardian is off, a later
+    /// `check_up` erases them. They stay for as long as the claim can bring back an item that was deleted before
+    /// it. An inheritance claim is left as it is.
     ///
     /// Returns whether the session keys are erased; `drop_claim` erases them in any case.
     ///
@@ -55,7 +56,7 @@ impl Client {
 
     /// Deletes an opened or joined claim and its keys from this device. Guardians are not notified and let the
     /// claim expire; `withdraw_claim` closes it. A new owner key that guardians may have accepted stays on the
-    /// device.
+    /// device, and so does a pending withdrawal.
     ///
     /// # Errors
     ///

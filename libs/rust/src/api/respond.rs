@@ -58,6 +58,20 @@ impl Client {
         self.call("vetoFromWarning", (warning,)).await
     }
 
+    /// Sends the same bytes of a pending act again, and returns once it is done. Call it only when the user asks:
+    /// someone else may hold the device by now, or she may have changed her mind. Only vetoes are resent by
+    /// themselves, with every check-up.
+    ///
+    /// # Errors
+    ///
+    /// Besides [those of every call](Client#errors), these are likely:
+    ///
+    /// - [`ErrorCode::InputInvalid`]: An argument is invalid.
+    /// - [`ErrorCode::TooFewGuardians`]: Too few guardians responded successfully.
+    pub async fn resend_act(&self, act_id: &str) -> Result<Vec<GuardianOutcome>, Error> {
+        self.call("resendAct", (act_id,)).await
+    }
+
     /// Records the owner's word that a recovery from another device is hers. She can then save while it is open,
     /// and what it opens raises no alarm. It has no effect on a claim of her death.
     ///
@@ -80,6 +94,18 @@ impl Client {
     /// - [`ErrorCode::InputInvalid`]: An argument is invalid.
     pub async fn answer_release(&self, backup_id: &str, answer: &AnswerReleaseAnswer) -> Result<(), Error> {
         self.call("answerRelease", (backup_id, answer,)).await
+    }
+
+    /// Ends an unfinished change, because the owner wants the item as it is. A later change makes a new entry.
+    /// Makes no request.
+    ///
+    /// # Errors
+    ///
+    /// Besides [those of every call](Client#errors), these are likely:
+    ///
+    /// - [`ErrorCode::NotEnrolled`]: The device has no such backup, owner key or pending enrolment.
+    pub async fn keep_unchanged(&self, backup_id: &str, subject: &ChangeSubject) -> Result<(), Error> {
+        self.call("keepUnchanged", (backup_id, subject,)).await
     }
 
     /// Lists the conditions among which the owner of a recovered backup or will must choose: those that an

@@ -105,15 +105,19 @@ pub struct Dispute {
     pub ends_at: Option<u64>,
 }
 
-/// Whether a claim can open a backup.
+/// `releasable`: enough guardians would release it now. `released`: the same, and this claim has opened it
+/// before. `expired`: the claim has ended for it. `unknown`: it depends on guardians who did not respond, or
+/// cannot act at present.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 #[serde(rename_all = "kebab-case")]
 pub enum ReleaseStatus {
+    Expired,
     /// It can be opened now.
     Releasable,
     /// Guardians have released it to this claim.
     Released,
+    Unknown,
     /// The owner has vetoed the claim, or it is disputed.
     Vetoed,
     /// A delay or another condition remains.
