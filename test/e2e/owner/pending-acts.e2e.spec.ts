@@ -2,11 +2,16 @@
 /** Every signed act, cut off after 0, 1 and q − 1 of four guardians, and followed by a reload. */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import * as client from '@wardkeep/client/internal';
+import { fileStore } from '@wardkeep/client/node';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { EMPTY_PLAN, parseEnvelope } from '@wardkeep/protocol/internal';
 import '@wardkeep/testing';
+import { mkdtemp } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { RunningFederation, waitFor } from '../harness/index.js';
 import * as people from '../support/claims/index.js';
+import { mustSucceed, wardkeep, wardkeepText } from '../support/wardkeep.js';
 
 type Device = client.ClientContext;
 
@@ -142,9 +147,9 @@ const ACTS: readonly (readonly [name: string, type: client.ActType, prepare: () 
     'join',
     async () => {
       const { claimId } = await knownClaim(people.newIdentity(), { heir: { identity: people.newIdentity() } });
-      const join = { claim: claimId, identity: people.newIdentity() };
+      const joining = { claim: claimId, identity: people.newIdentity() };
       const device = await people.joinedDevice(federation);
-      return { device, act: (each) => client.joinClaim(each, join), isShown: isSettled };
+      return { device, act: (each) => client.joinClaim(each, joining), isShown: isSettled };
     },
   ],
 ];
@@ -304,4 +309,22 @@ describe.each(REACHED)('when an act with a state of its own reaches %i guardians
       return (await client.readState(reloaded)).backups.some((each) => each.backupId === backupId);
     });
   });
+});
+
+it('says on the command line that a deletion is pending, and sends it again when asked', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'wardkeep-pending-'));
+  const store = await fileStore(folder);
+  await people.enrolPerson(federation, { device: await people.joinedDevice(federation, { store }) });
+  await store.release();
+  const state = ['--state', folder];
+  await federation.stopAll([3, 4]);
+  const { stderr } = await wardkeepText(['delete', ...state]);
+  const { json } = await wardkeep(['delete', ...state]);
+  const { stdout } = await wardkeepText(['pending', ...state]);
+  await federation.startAll([3, 4]);
+  expect(stderr).toMatch(/^PENDING: .* may still take effect/m);
+  expect(json).toMatchObject({ code: 'TOO_FEW_GUARDIANS', isPending: true });
+  expect(stdout).toMatch(/^PENDING since .*your deletion.*wardkeep renew/s);
+  const resend = /--resend=\S+/.exec(stdout)![0];
+  expect(await mustSucceed('pending', resend, ...state)).toMatchObject({ pendingActs: [] });
 });
