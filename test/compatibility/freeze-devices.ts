@@ -73,6 +73,9 @@ async function dropRenewal(stage: Stage, invite: string): Promise<FrozenDevice> 
     { path: '/v1/enrolments/stage', lost: 'response' },
   );
   strictEqual(update.code, 'TOO_FEW_GUARDIANS', JSON.stringify(update));
-  strictEqual(await cli.callLibrary(state, 'dropEnrolment', backupId, { path: STATEMENTS, lost: 'request' }), null);
+  strictEqual(
+    await cli.callLibrary(state, 'dropEnrolment', backupId, { path: '/v1/owner/check-up', lost: 'request' }),
+    null,
+  );
   return { contact };
 }
