@@ -23,6 +23,7 @@ export { joinStatus } from '../executor/join-status.js';
 export { canEnrolWithoutSpare } from '../owner/can-enrol-without-spare.js';
 export { dropEnrolment } from '../owner/drop-enrolment.js';
 export { enrol } from '../owner/enrol.js';
+export { inspectVaultShares } from '../owner/inspect-vault-shares.js';
 export { joinAndEnrol } from '../owner/join-and-enrol.js';
 export { previewBeneficiaryChange } from '../owner/life-events/change-beneficiaries.js';
 export { keepUnchanged } from '../owner/life-events/keep-unchanged.js';

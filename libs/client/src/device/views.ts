@@ -32,7 +32,7 @@ import { isFinished } from '../claimant/claim/erased-secrets.js';
 import { sentDetailsOf, type SentDetails } from '../claimant/claim/sent-details.js';
 import { findObstacle, type RenewalObstacle } from '../owner/enrolment/stored-enrolment.js';
 import { finishesByItself } from '../owner/finish-enrolments.js';
-import { hasLaterRound } from '../owner/inspect-vault-shares.js';
+import { hasLaterRound } from '../owner/vault-share/rounds.js';
 import { unfinishedChangesIn, type UnfinishedChange } from '../owner/life-events/unfinished-changes.js';
 import { isUnopenedWill } from '../owner/unopened-will.js';
 import { lacksSpare } from '../owner/enrolment/spare.js';

@@ -10,7 +10,6 @@ import {
   readState,
   type ClientContext,
   type DeviceState,
-  type StoredBackup,
   type StoredVaultShare,
 } from '../core/index.js';
 import {
@@ -117,16 +116,4 @@ function storedSharesOf(
   const sharesIn = (isReplaced: boolean): readonly StoredVaultShare[] =>
     here.filter((each) => (each.backupId === backupId) === isReplaced).flatMap(({ vaultShares = [] }) => vaultShares);
   return { replaced: sharesIn(true), beside: sharesIn(false) };
-}
-
-/** True for shares of one device from before and after a reshare of the vault. */
-const isOtherRound = (a: StoredVaultShare, b: StoredVaultShare): boolean =>
-  a.vaultId !== null && a.vaultId === b.vaultId && a.device === b.device && a.round !== b.round;
-
-/** True if a newer backup with the same federation has another round's share of the same device. */
-export function hasLaterRound(backup: StoredBackup, all: readonly StoredBackup[]): boolean {
-  const { federationId, committedAt, vaultShares = [] } = backup;
-  const later = all.filter((each) => each.federationId === federationId && each.committedAt > committedAt);
-  const shares = later.flatMap((each) => each.vaultShares ?? []);
-  return vaultShares.some((own) => shares.some((each) => isOtherRound(own, each)));
 }

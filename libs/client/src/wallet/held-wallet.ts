@@ -1,6 +1,6 @@
 /** Finds the backup or pending enrolment that holds a wallet. Makes no request. */
 import { FEDIMINT_WALLET_KIND, parseEnvelopeOf, type FedimintWallet } from '@wardkeep/protocol/internal';
-import { isRenewed } from '../claimant/recovery/take-over.js';
+import { isRenewed } from '../claimant/recovery/is-renewed.js';
 import type { DeviceState, StoredBackup } from '../core/index.js';
 import type { StoredSecret } from '../core/state/contents-state.js';
 import { plainCheckOf } from '../owner/changes/contents.js';

@@ -2,7 +2,7 @@
 import { isReached } from '@wardkeep/protocol/internal';
 import { federationTime } from '../../core/clock-correction.js';
 import { readState, type ClientContext, type DeviceState, type StoredClaim } from '../../core/index.js';
-import { isRenewed } from '../recovery/take-over.js';
+import { isRenewed } from '../recovery/is-renewed.js';
 import { willsIn } from '../wills/will-status.js';
 import type { VerifiedClaimResponse } from './claim-response.js';
 import type { OpenedClaim } from './claim-session.js';

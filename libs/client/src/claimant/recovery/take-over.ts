@@ -39,6 +39,7 @@ import { isOlder } from '../claim/select-backup.js';
 import type { CorrectGuess } from './evaluate-guess.js';
 import { findOtherGuesses } from './guess.js';
 import { storeTakeOver } from './store-take-over.js';
+import { isRenewed } from './is-renewed.js';
 import { listVersionConditions, settleConditions, type OwnChoice } from './own-conditions.js';
 import { commitRenewal, type NewVersionRequest } from '../../owner/changes/commit-renewal.js';
 
@@ -142,10 +143,6 @@ async function blindEraser(
   const others = memorable === null ? new Set() : await findOtherGuesses(context, guess, memorable, listed);
   return (state) => eraseBlinds(state, ({ alpha }) => (others.has(alpha) ? 'kept' : 'erased'));
 }
-
-/** Whether the backup's current version was made by its current owner key. */
-export const isRenewed = ({ manifest, ownerKey }: StoredBackup): boolean =>
-  parseEnvelopeOf(manifest, 'manifest').body.header.ownerKey === ownerKey;
 
 /** Rotates with the same secrets, words, conditions and plan. */
 async function renewRecovered(
