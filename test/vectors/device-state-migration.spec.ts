@@ -118,8 +118,10 @@ describe('when a state of version 1 or 2 is migrated', () => {
 
   it.each(SCENES)('shows the same overview of %s, and leaves the store as it is', async (scene) => {
     const { device } = await deviceIn(scene);
-    // The federation's terms say no delay, and outside a trial a recovery waits seven days all the same.
-    const shown = JSON.stringify(overviews[scene]).replace('"recoveryDelaySeconds":0', '"recoveryDelaySeconds":604800');
+    // The federation's terms have short waits, and outside a trial a claim waits seven days all the same.
+    const shown = JSON.stringify(overviews[scene])
+      .replace('"recoveryDelaySeconds":0', '"recoveryDelaySeconds":604800')
+      .replace('"inheritanceWaitingSeconds":60', '"inheritanceWaitingSeconds":604800');
     expect(JSON.parse(JSON.stringify(await client.deviceOverview(device)))).toMatchObject(JSON.parse(shown));
     expect(await device.store.load()).toBe(states[scene]);
   });

@@ -55,6 +55,8 @@ describe('when every guardian asks to wait', () => {
       acceptsAdmissionCode: true,
     });
     expect(asked.filter((path) => path === '/v1/claims')).toHaveLength(4);
+    expect((await readState({ store })).claims).toEqual([]);
+    await expect(openClaim(limited(), { identity: IDENTITY })).rejects.toMatchObject({ ...REASON, isPending: true });
     await expect(claimStatus(limited())).rejects.toMatchObject(REASON);
   });
 
