@@ -201,6 +201,15 @@ describe('removing a beneficiary from all her items', () => {
     expect((await Promise.all(backupIds.map(heirsOf))).map(String)).toEqual(['Eva,Ida', 'Eva,Ida', 'Ida', 'Ida']);
   });
 
+  it('does not bring back an heir whose removal is pending, and removes one whose naming is', async () => {
+    const { phone, enrol, heirsOf } = await newOwner();
+    const backupId = await enrol('Shared', {}, [ROLF]);
+    const replacing = { backupIds: [backupId], person: ROLF, replacement: { identity: IDA } };
+    await client.removeBeneficiary(faulty(phone, drop('/v1/statements')), replacing);
+    await client.removeBeneficiary(phone, { backupIds: [backupId], person: IDA });
+    expect([await heirsOf(backupId), client.pendingActsOf(await client.readState(phone))]).toEqual([[], []]);
+  });
+
   it('is not finished while too few guardians respond, even if the device knows of nothing left', async () => {
     const { laptop, seed } = await newOwner();
     await removeRolf(laptop, seed);

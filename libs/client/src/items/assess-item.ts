@@ -2,6 +2,7 @@
 import { findOwnerMail, identityInputOf, parseEnvelopeOf, type BackupId } from '@wardkeep/protocol/internal';
 import { findPart } from '../check-up/assess-backups.js';
 import type { DeviceState, StoredBackup } from '../core/index.js';
+import { findActs } from '../owner/acts/pending-acts.js';
 import { findObstacle } from '../owner/enrolment/stored-enrolment.js';
 import { standingOf } from '../owner/health/standing.js';
 import { beneficiariesOf } from '../owner/life-events/beneficiary-effects.js';
@@ -46,7 +47,14 @@ export async function assessStored(key: KeyReports, state: DeviceState, stored: 
   }
   if (isGone) return null;
   if (isAgreed(key, (report) => saysReported(report, backupId))) return { item: { ...item, status: 'reported' } };
-  return { item: { ...item, status: version === null ? 'unconfirmed' : 'held' } };
+  // A pending change may yet name someone whom the guardians' policy does not.
+  const policy = findActs(state, { type: 'policy', backupId }).at(-1)?.statement;
+  const added = policy === undefined ? [] : beneficiariesOf(await openPolicy({ ...stored, policy }, key.owner));
+  const { beneficiaries: named } = item;
+  const beneficiaries = named && [
+    ...new Map([...named, ...added].map((each) => [JSON.stringify(each), each])).values(),
+  ];
+  return { item: { ...item, beneficiaries, status: version === null ? 'unconfirmed' : 'held' } };
 }
 
 /** For an item that only guardians list. Null if it is deleted or lost, or if fewer than t may have invented it. */

@@ -9,13 +9,15 @@ import {
   type FederationId,
   type IdentityInput,
 } from '@wardkeep/protocol/internal';
-import { InputError, type ClientContext } from '../../core/index.js';
+import { InputError, readState, type ClientContext } from '../../core/index.js';
+import { withPendingPolicy } from '../acts/pending-acts.js';
 import type { PolicyChange } from '../change-policy.js';
 import { previewPolicyChange } from '../changes/checked-policy.js';
 import type { ChangePreview } from '../changes/difference.js';
 import { conditionsUnconfirmed } from '../health/open-choice.js';
 import { nameExecutors, type ExecutorInput } from '../name-executors.js';
 import { openOwnBackup } from '../owner-statement.js';
+import { openPolicy } from '../read-policy.js';
 import { isUnopenedWill } from '../unopened-will.js';
 import { beneficiariesOf, beneficiaryEffects, type BeneficiaryEffects } from './beneficiary-effects.js';
 import { fetchItem, fetchOtherItems, readUnfinishedItems } from './left-items.js';
@@ -69,9 +71,13 @@ export async function previewBeneficiaryChange(
   await cryptoReady();
   const { backupId, add: asked = [], remove = [] } = request;
   if (asked.length + remove.length === 0) throw invalid('name someone to add or remove');
-  const { stored } = await openOwnBackup(context, backupId, request.federationId);
+  const { stored, owner } = await openOwnBackup(context, backupId, request.federationId);
   const { federationId, ownerKey } = stored;
-  const item = await fetchItem(context, stored);
+  const fetched = await fetchItem(context, stored);
+  const sent = await openPolicy(withPendingPolicy(await readState(context), stored), owner);
+  // Building on the guardians' policy would bring back an heir whose removal is pending.
+  const pending = { ...fetched.policy, ...sent, applied: fetched.policy.applied ?? fetched.policy };
+  const item = sent.number > fetched.policy.number ? { ...fetched, policy: pending } : fetched;
   const { paths, manifest, hasConditionsToChoose } = item.policy;
   if (hasConditionsToChoose) throw conditionsUnconfirmed();
   const { inheritance } = paths;
