@@ -35,7 +35,7 @@ export function ClaimStopped({ claim, federation, isAwaited }: ClaimStoppedProps
     >
       <Stack gap="sm">
         {t(claim.kind === 'inheritance' ? 'family.alarm.stoppedText' : 'alarm.stoppedText')}
-        <Text size="sm">{t(claim.hasOtherItem ? 'alarm.otherItemScope' : 'alarm.scope')}</Text>
+        <Text size="sm">{t('alarm.scope')}</Text>
         <GuardianContacts federation={federation} />
       </Stack>
     </Alert>

@@ -26,6 +26,11 @@ describe('when this device has vetoed a claim', () => {
     expect(isStopped(statuses)).toBe(expected);
   });
 
+  it('calls it stopped if guardians no longer list it', () => {
+    const found = { claims: [], backups: [{ backupId: 'seed' }], isHeard: true } as unknown as CheckUpResult;
+    expect(stoppedClaims(found, [VETO], { guardians: 4, approvalThreshold: 3 })).toEqual([{ claimId, kind: null }]);
+  });
+
   it('calls it stopped if the line has failed since, and the reports are old', () => {
     expect(isStopped(['waiting', 'waiting', 'waiting'], { isHeard: false })).toBe(true);
   });

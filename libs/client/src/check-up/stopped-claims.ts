@@ -5,9 +5,10 @@ import type { DoneVeto } from '../owner/veto.js';
 import { liveClaims } from './seen-claims.js';
 
 /** A claim that this device has lately vetoed, and that can open nothing more. */
-export interface StoppedClaim extends Pick<ReportedClaim, 'claimId' | 'kind'> {
-  /** Whether it could also reach an item that a former device holds. */
-  readonly hasOtherItem: boolean;
+export interface StoppedClaim {
+  readonly claimId: string;
+  /** Null if guardians do not list it, as once it could reach only items that a former device holds. */
+  readonly kind: ReportedClaim['kind'] | null;
 }
 
 /** Whether one guardian's reports let the claim go on for one of these items. */
@@ -31,7 +32,7 @@ export function stoppedClaims(
 ): StoppedClaim[] {
   const standing = vetoes.filter(
     ({ backupId, isRecent }) =>
-      isRecent && !backups.some((each) => each.backupId === backupId && each.overriddenFrom !== undefined),
+      isRecent && backups.some((each) => each.backupId === backupId && each.overriddenFrom === undefined),
   );
   return [...new Set(standing.map(({ claimId }) => claimId))].flatMap((claimId) => {
     const items = claims.filter((each) => each.claimId === claimId);
@@ -42,7 +43,6 @@ export function stoppedClaims(
     );
     const objecting = [...new Set(reports.map(([index]) => index))].filter((index) => isLiveAt(index, doubted));
     const tolerated = isHeard ? size.guardians - size.approvalThreshold : 0;
-    if (items[0] === undefined || objecting.length > tolerated) return [];
-    return { claimId, kind: items[0].kind, hasOtherItem: reports.some(([, { otherItem }]) => otherItem !== undefined) };
+    return objecting.length > tolerated ? [] : { claimId, kind: items[0]?.kind ?? null };
   });
 }

@@ -13,7 +13,7 @@ import { AttendedNotice, UnheardNotice } from '../list/federation-notices.js';
 import { isTrouble } from '../list/item-state.js';
 import { OverriddenNotice } from '../overridden-notice.js';
 import { useChecked } from '../use-check-up.js';
-import { findingsOf, itemsOf } from './findings.js';
+import { type Checked, findingsOf, itemsOf } from './findings.js';
 import { ItemNotice } from './item-notice.js';
 import type { Notice } from './ranked.js';
 import { VetoFromWarning } from './veto-from-warning.js';
@@ -26,7 +26,13 @@ export function useBackupNotices(federations: readonly FederationView[], overvie
   const linked = useSearchParams()[0].get('claim');
   const results = useChecked(federations);
   const isSettled = results.length > 0 && results.every(({ found, error }) => found !== undefined || error !== null);
-  const isListed = results.some(({ found }) => found?.claims.some(({ claimId }) => claimId === linked));
+  const stoppedIn = ({ federation, found }: Checked) =>
+    found === undefined || isVetoVoid[federation.federationId] === true
+      ? []
+      : stoppedClaims(found, overview.vetoes, federation.size);
+  const isListed = results.some((checked) =>
+    [...(checked.found?.claims ?? []), ...stoppedIn(checked)].some(({ claimId }) => claimId === linked),
+  );
   const isReplaced = results.every(({ found }) => found?.backups.every(({ takenOver }) => takenOver !== null));
   // She may know of a claim that the check-up cannot show.
   const isBlind =
@@ -44,8 +50,7 @@ export function useBackupNotices(federations: readonly FederationView[], overvie
     const withoutSpare = itemsOf(checked, overview).filter(({ state }) => state === 'noSpare');
     const onVeto = (isVoid: boolean): void => setVetoVoid((before) => ({ ...before, [id]: isVoid }));
     const sent = [...overview.vetoes, ...overview.pendingActs.filter(({ type }) => type === 'veto')];
-    const stopped =
-      found === undefined || isVetoVoid[id] === true ? [] : stoppedClaims(found, overview.vetoes, federation.size);
+    const stopped = stoppedIn(checked);
     const running = (found?.claims ?? []).filter((claim) => stopped.every(({ claimId }) => claimId !== claim.claimId));
     const claims = liveClaims(running, overview.claims, federation.size).map((claim): Notice => ({
       kind: claim.isOwn ? 'ownClaim' : claim.kind,
