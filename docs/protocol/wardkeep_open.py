@@ -1275,7 +1275,9 @@ def find_cautions(file: ShareFile, version: str, body: Json, epoch: int, held_at
     }
 
 
-def open_version(files: list[ShareFile], version: str, body: Json, paths: list[str], ask_words: Callable[[], str]) -> Json:
+def open_version(
+    files: list[ShareFile], version: str, body: Json, paths: list[str], ask_words: Callable[[], str]
+) -> Json:
     """Opens it by the first path that fits. Damage may hide the right one, so it is reported before wrong words."""
     require(body["header"]["suite"] in ("wardkeep-1", "wardkeep-2") and paths, "BACKUP_UNSUPPORTED")
     errors = []

@@ -43,6 +43,7 @@ export * from './core/outcome.js';
 export * from './core/progress.js';
 export * from './core/refresh-federation.js';
 export * from './core/rejections.js';
+export * from './core/passing-codes.js';
 export * from './core/shared-reason.js';
 export * from './core/state/claim-state.js';
 export * from './core/state/device-state.js';

@@ -54,6 +54,13 @@ const DOCS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   },
   AwaitedGuardian: { name: 'The name that he chose.', contact: 'How to reach him. It may be empty.' },
   BackupSecret: { bytes: 'The secret itself.' },
+  ChangeSubject: {
+    '': 'What an item lacks after a change to another item of its owner.',
+    'known-phrase': 'A new secret phrase, because a removed heir may know the present one.',
+    mail: 'The new address for warnings.',
+    memorable: 'The new memorable information.',
+    phrase: 'The new secret phrase for heirs.',
+  },
   CheckInResult: { outcomes: 'One for each guardian.' },
   ClaimKind: {
     '': 'Who a claimant says they are.',

@@ -5,7 +5,7 @@ import type { GuardianApi, RequestOptions } from './guardian-api.js';
 import { MovedError, UnreachableError } from './guardian-errors.js';
 import { outcomeOfError, type OkOutcome, type Outcome } from './outcome.js';
 import type { ProgressStep } from './progress.js';
-import { isBusyCode } from './shared-reason.js';
+import { isBusyCode } from './passing-codes.js';
 import { transferTimeMs } from './stall-timer.js';
 import type { Transfer } from './transfer.js';
 

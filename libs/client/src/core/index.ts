@@ -33,7 +33,8 @@ export { mergeMemberships, verifiedMembership } from './merge-memberships.js';
 export { culpritsOf, hasEpochMismatch, outcomeOfError, type OkOutcome, type Outcome } from './outcome.js';
 export { type ProgressEvent, type ProgressListener } from './progress.js';
 export { quorumError, rejectionsWith, summarizeOutcomes, type GuardianOutcome } from './rejections.js';
-export { findSharedReason, isBusyCode, isPassingCode, type SharedReason } from './shared-reason.js';
+export { isBusyCode, isPassingCode } from './passing-codes.js';
+export { findSharedReason, type SharedReason } from './shared-reason.js';
 export { type StoredAct } from './state/act-state.js';
 export {
   type StoredAttempt,

@@ -2,7 +2,7 @@
 import { CryptoError } from '@wardkeep/crypto/internal';
 import { ProtocolError } from '@wardkeep/protocol/internal';
 import { InvalidAnswerError, MovedError, RefusedError, UnreachableError } from './guardian-errors.js';
-import { PASSING_CODES } from './shared-reason.js';
+import { PASSING_CODES } from './passing-codes.js';
 
 /** A valid response. */
 export interface OkOutcome<T> {

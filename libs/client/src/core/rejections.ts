@@ -2,7 +2,8 @@
 import { TooFewGuardiansError } from './errors.js';
 import type { RefusedError, UnreachableError } from './guardian-errors.js';
 import type { Outcome } from './outcome.js';
-import { findSharedReason, isBusyCode, largestRejection } from './shared-reason.js';
+import { isBusyCode } from './passing-codes.js';
+import { findSharedReason, largestRejection } from './shared-reason.js';
 
 /**
  * Builds the error for a fan-out that missed its threshold.

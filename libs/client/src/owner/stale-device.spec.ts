@@ -170,6 +170,12 @@ const OWNER: readonly Row[] = [
     [],
   ],
   [
+    'changeContactForOwner',
+    'carry',
+    (device, backupId) => client.changeContactForOwner(device, { backupId, mail: 'new@example.org' }),
+    [],
+  ],
+  [
     'ownerDefaults',
     'checkUp',
     async (device, backupId) => {
@@ -279,6 +285,9 @@ const EXEMPT: readonly OperationName[] = [
   'findFederation',
   'finishRecovery',
   'forgetDevice',
+  'forgetMove',
+  'keepUnchanged',
+  'listUnfinishedChanges',
   'importState',
   'inspectVaultShares',
   'joinedGuardians',

@@ -56,13 +56,18 @@ pub enum ClaimKind {
     Recovery,
 }
 
+/// What an item lacks after a change to another item of its owner.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 #[serde(rename_all = "kebab-case")]
 pub enum ChangeSubject {
+    /// A new secret phrase, because a removed heir may know the present one.
     KnownPhrase,
+    /// The new address for warnings.
     Mail,
+    /// The new memorable information.
     Memorable,
+    /// The new secret phrase for heirs.
     Phrase,
 }
 

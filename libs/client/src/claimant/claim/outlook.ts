@@ -1,9 +1,10 @@
 /** Says in one word what a claim can open. Screens, exit codes and a wallet's steps derive from it. */
 import { isClosedStatus, type FederationSize } from '@wardkeep/protocol/internal';
-import type { ClaimStatusReport } from '../claim-status.js';
+import type { ClaimedWill } from '../wills/will-status.js';
+import type { ClaimSummary } from './claim-summary.js';
 import type { HeirsBackupStatus } from './heirs-status.js';
 import type { QueriedClaim } from './query-claim.js';
-import { opensNow } from './readiness.js';
+import { opensNow, type VersionStatus } from './readiness.js';
 
 /**
  * - `ready`: a backup opens now.
@@ -17,10 +18,17 @@ import { opensNow } from './readiness.js';
  */
 export type ClaimOutlook = 'ready' | 'waiting' | 'locked' | 'stopped' | 'lost' | 'not-found' | 'finished' | 'unknown';
 
-type Report = Pick<
-  ClaimStatusReport,
-  'status' | 'backups' | 'wills' | 'heirs' | 'unavailable' | 'dispute' | 'unconfirmedNames' | 'isListed'
->;
+interface Report extends Pick<ClaimSummary, 'status' | 'heirs' | 'unavailable' | 'dispute' | 'unconfirmedNames'> {
+  readonly backups: readonly {
+    readonly backupId: string;
+    readonly manifestId: string;
+    readonly status: VersionStatus;
+    readonly guessesLeft: number;
+  }[];
+  readonly wills?: readonly ClaimedWill[];
+  readonly isListed: boolean;
+}
+
 type Responses = QueriedClaim['responses'];
 
 /** @param resumable - manifest ids of the versions for which this device has a counted guess that was not wrong */
