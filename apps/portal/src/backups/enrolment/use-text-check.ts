@@ -77,7 +77,7 @@ function checkTyped(
 }
 
 /** A word that is too short to look up, at the end of the text. */
-const HALF_TYPED = /(?<![a-z])[a-z]{1,3}$/i;
+const HALF_TYPED = /(^|[^a-z])[a-z]{1,3}$/i;
 
 /** Whether the English list alone neither proves a seed valid nor broken, so that `findBreakage` asks for the others. */
 function isUndecided(text: string): boolean {
@@ -97,7 +97,7 @@ export const hasValidWords = ({ status }: SeedPhraseCheck): boolean =>
  */
 export function useTextCheck(text: string, kind: 'seed' | 'note', isFinished: boolean): TypedTextCheck {
   const needsLists = useMemo(() => kind === 'seed' && isUndecided(text), [text, kind]);
-  const isSettled = isFinished || needsWordLists(text.replace(HALF_TYPED, ''));
+  const isSettled = isFinished || needsWordLists(text.replace(HALF_TYPED, '$1'));
   const enabled =
     kind === 'seed' ? mayBeForeign(splitInvites(text).rest) || (needsLists && isSettled) : needsWordLists(text);
   const { data: lists, isLoading } = useOptionalChunk('word-lists', loadWordLists, enabled);
