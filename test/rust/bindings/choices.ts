@@ -13,6 +13,7 @@ export const CALLS: Readonly<Record<string, readonly string[]>> = {
     'veto',
     'vetoFromWarning',
     'resendAct',
+    'undoChange',
     'confirmOwnClaim',
     'answerRelease',
     'keepUnchanged',

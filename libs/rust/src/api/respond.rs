@@ -72,6 +72,19 @@ impl Client {
         self.call("resendAct", (act_id,)).await
     }
 
+    /// Signs the conditions, heirs and address from before a pending change again, so that they outrank it. This
+    /// is a change like any other: it can end pending too, and if guardians had the first one, what it loosens
+    /// applies after the usual delay.
+    ///
+    /// # Errors
+    ///
+    /// Besides [those of every call](Client#errors), these are likely:
+    ///
+    /// - [`ErrorCode::InputInvalid`]: An argument is invalid.
+    pub async fn undo_change(&self, act_id: &str) -> Result<Vec<GuardianOutcome>, Error> {
+        self.call("undoChange", (act_id,)).await
+    }
+
     /// Records the owner's word that a recovery from another device is hers. She can then save while it is open,
     /// and what it opens raises no alarm. It has no effect on a claim of her death.
     ///
