@@ -40,7 +40,7 @@ export class OwnerChannelsService implements OwnerChannels {
     for (const row of rows) {
       if (row.status === 'committed' && (await this.findOwner(row)) !== null) ids.add(row.backup_id);
     }
-    return [...ids];
+    return ids.size > 0 && (await this.queues.canSend()) ? [...ids] : [];
   }
 
   /** Not queued: the owner is waiting, and tries another guardian on failure. */

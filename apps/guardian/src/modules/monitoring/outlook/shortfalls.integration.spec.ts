@@ -5,6 +5,8 @@ import { findFreePort } from '@wardkeep/testing/free-ports';
 import { downloadFrom, showing } from '../../../testing/downloads.fixture.js';
 import { type MailServer, startMailServer } from '../../../testing/mail-server.js';
 import type { FederationNode } from '../../../testing/test-federation.js';
+import { Database } from '../../../platform/database/index.js';
+import { MailFailureRepository } from '../../notifications/mail/mail-failure.repository.js';
 import { Lifetime } from '../../reshare/lifetime.fixture.js';
 import { Owner } from '../../reshare/owners.fixture.js';
 import { exchange } from '../../share-files/survival/survival.fixture.js';
@@ -38,6 +40,13 @@ it('tells every guardian that nobody can send mail, until one of them can', asyn
   const settings = { host: '127.0.0.1', port, security: 'none', user: '', from: 'node@example.org' };
   await first.admin('PUT', '/mail', { settings });
   for (const node of [first, third]) expect(await shortfallsAt(node)).toEqual(['no-first-copies']);
+});
+
+it('does not count a guardian whose mail login fails', async () => {
+  const failures = first.get(MailFailureRepository);
+  await first.get(Database).write((tx) => failures.saveError(tx, 'login', '535 wrong password'));
+  for (const node of [first, third]) expect(await shortfallsAt(node)).toContain('no-mail');
+  await first.get(Database).write((tx) => failures.clearErrors(tx));
 });
 
 it('says that no backup is in a copy while t copies predate the first backup', async () => {

@@ -38,7 +38,7 @@ export class ShortfallsService {
   }
 
   async #canAnyoneMail(membership: Membership, guardians: readonly GuardianReport[]): Promise<boolean> {
-    if (await this.mail.hasServer()) return true;
+    if (await this.mail.canSend()) return true;
     const own = this.federation.self(membership).index;
     const signal = AbortSignal.timeout(PATIENCE_MS);
     const ask = async ({ index }: GuardianReport): Promise<boolean> => {

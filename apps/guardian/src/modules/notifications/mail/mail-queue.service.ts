@@ -33,6 +33,11 @@ export class MailQueueService {
     return (await this.settings.find(tx)) !== null;
   }
 
+  /** Whether others may rely on this node's mail: it has a server, which has not refused the daily login. */
+  async canSend(): Promise<boolean> {
+    return (await this.hasServer()) && (await this.findLoginError()) === null;
+  }
+
   /**
    * @param signal - As in {@link SmtpClient.send}.
    * @returns Null if the server accepted the message; its reply if the mailbox does not exist, which is final.

@@ -48,7 +48,7 @@ export class SingleMailService {
   ) {}
 
   async report(query: SentMailQuery): Promise<SentMailResponse> {
-    return { canSend: await this.queues.hasServer(), sentAt: await this.#findMark(query) };
+    return { canSend: await this.queues.canSend(), sentAt: await this.#findMark(query) };
   }
 
   /** When the mail was last sent, as far as this node has recorded it. */
