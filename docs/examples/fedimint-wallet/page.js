@@ -68,6 +68,7 @@ const NOTICES = {
   released: 'Someone has opened your backup. Unless that was you, move your money.',
   'veto-pending': 'Your guardians have not confirmed that you stopped a claim. Call them today.',
   'act-pending': 'Your guardians have not confirmed your last request. It may still take effect.',
+  'may-be-opened': 'Someone may have opened your backup. Call your guardians now.',
   'death-notice': 'Someone has reported your death.',
   deleted: 'Another device has deleted your backup. Unless that was you, move your money.',
   replaced: 'Another device has changed your backup.',

@@ -56,6 +56,7 @@ const DOCS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   BackupSecret: { bytes: 'The secret itself.' },
   ChangeSubject: {
     '': 'What an item lacks after a change to another item of its owner.',
+    heir: 'The removal of an heir.',
     'known-phrase': 'A new secret phrase, because a removed heir may know the present one.',
     mail: 'The new address for warnings.',
     memorable: 'The new memorable information.',

@@ -35,6 +35,8 @@ export function addPendingCommand(program: Command, session: Session): void {
         if (act !== null) await (undo === undefined ? resendAct : undoChange)(context, act.actId);
         const pendingActs = pendingActsOf(await readState(context));
         const done = act === null ? [] : [`${undo === undefined ? 'Confirmed' : 'Undone'}: ${describeAct(act)}.`];
+        if (undo !== undefined)
+          done.push('If guardians had the change, what it tightened still applies for the usual delay.');
         const left = pendingActs.length === 0 ? ['Nothing is pending.'] : pendingActLines(pendingActs);
         return { json: { pendingActs }, text: [...done, ...left] };
       }),

@@ -10,6 +10,11 @@ function adviceFor({ subject, backupId, changedId }: UnfinishedChange): [fact: s
   const renew = `wardkeep renew --backup=${backupId}`;
   const other = changedId ?? 'another backup';
   switch (subject) {
+    case 'heir':
+      return [
+        `still names an heir whom you removed from ${other}`,
+        `Remove that heir: wardkeep beneficiary --backup=${backupId} --remove FILE`,
+      ];
     case 'memorable':
       return [`lacks the new memorable information of ${other}`, `Give it the same: ${renew} --new-memorable`];
     case 'phrase':
@@ -37,15 +42,15 @@ export const unfinishedChangeLines = (changes: readonly UnfinishedChange[]): str
 export function addKeepCommand(program: Command, session: Session): void {
   defineCommand(program, session, {
     usage: 'keep <what>',
-    args: ['memorable, phrase or mail'],
+    args: ['heir, memorable, phrase or mail'],
     summary: 'leave a backup out of a change that you made to another, and end the reminder',
     options: { ...STATE_OPTION, ...OWN_BACKUP_OPTION },
     schema: z.strictObject({ state: stateField, backup: z.string().optional() }),
     run: (call) =>
       withDevice(call, call.options.state, async (context) => {
         const [subject] = call.args;
-        if (subject !== 'memorable' && subject !== 'phrase' && subject !== 'mail')
-          throw new CliError('USAGE', 'say what to keep: memorable, phrase or mail');
+        if (subject !== 'heir' && subject !== 'memorable' && subject !== 'phrase' && subject !== 'mail')
+          throw new CliError('USAGE', 'say what to keep: heir, memorable, phrase or mail');
         const { backupId } = await chooseOwnBackup(context, call.options.backup);
         await keepUnchanged(context, backupId, subject);
         const unfinishedChanges = await listUnfinishedChanges(context);

@@ -18,10 +18,14 @@ function ChangeCard({ subject, backup, changed }: CardProps): React.JSX.Element 
   const task = useTask();
   const { backupId, label } = backup;
   const words = { label, changed: changed?.label, address: backup.mail?.address, other: changed?.mail?.address };
-  const link =
-    subject === 'mail'
-      ? { to: `/backups/${backupId}/warnings?like=${changed?.backupId ?? ''}` }
-      : { to: `/backups/${backupId}/change`, state: { place: subject === 'memorable' ? 'forgot' : 'renew' } };
+  const renewal = (place: string) => ({ action: 'renew', to: `/backups/${backupId}/change`, state: { place } });
+  const { action, ...link } = {
+    heir: { action: 'remove', to: `/backups/${backupId}/beneficiaries` },
+    mail: { action: 'choose', to: `/backups/${backupId}/warnings?like=${changed?.backupId ?? ''}` },
+    memorable: renewal('forgot'),
+    phrase: renewal('renew'),
+    'known-phrase': renewal('renew'),
+  }[subject];
   return (
     <SectionCard title={t(`catchUp.${subject}.title`, words)}>
       <Text size="sm" style={{ overflowWrap: 'anywhere' }}>
@@ -30,7 +34,7 @@ function ChangeCard({ subject, backup, changed }: CardProps): React.JSX.Element 
       <ErrorNotice error={task.error} />
       <Group gap="sm">
         <Button component={Link} {...link}>
-          {t(subject === 'mail' ? 'catchUp.choose' : 'catchUp.renew')}
+          {t(`catchUp.${action}`)}
         </Button>
         <Button
           variant="default"

@@ -5,7 +5,16 @@ import { ActionLink } from './action-link.js';
 
 type Wording = NoticeKind | 'released';
 
-const ALARMS: readonly Wording[] = ['opened', 'released', 'takenOver', 'handed', 'recovery', 'inheritance', 'death'];
+const ALARMS: readonly Wording[] = [
+  'opened',
+  'released',
+  'takenOver',
+  'handed',
+  'mayBeOpened',
+  'recovery',
+  'inheritance',
+  'death',
+];
 
 /** A finding in two lines, which leads to “My backups”. */
 export function AlertLink({

@@ -39,7 +39,7 @@ import {
 } from './assess-backups.js';
 import { confirmActs } from './confirm-acts.js';
 import { findAttendedRestores, deathReports, otherBackupsIn, otherReleasesIn, versionInForce } from './findings.js';
-import { saveExposures } from './exposures.js';
+import { hasUnconfirmedRelease, saveExposures } from './exposures.js';
 import { saveMove } from './unseen-move.js';
 import { haveOtherKeys } from '../core/other-keys.js';
 import { repeatForgottenVetoes } from './forgotten-vetoes.js';
@@ -100,7 +100,9 @@ export async function checkUp(context: ClientContext, federationId?: FederationI
   const state = await readState(context);
   const otherBackups = perOwnerKey.flatMap((each) => otherBackupsIn(each.outcomes, state, size));
   const others = otherReleasesIn(responses, state, size);
-  await saveExposures(context, { federationId: known.federationId, size, claims, others });
+  const releases = { federationId: known.federationId, size, claims, others };
+  await saveExposures(context, releases);
+  const silent = size.guardians - new Set(responses.map(([index]) => index)).size;
   const isHeard = perOwnerKey.every(({ federation, outcomes }) => {
     const answered = outcomes.flatMap(({ kind, index }) => (kind === 'ok' ? [parseGuardianIndex(index)] : []));
     // A set large enough to reject a claim intersects every approving quorum.
@@ -116,6 +118,7 @@ export async function checkUp(context: ClientContext, federationId?: FederationI
     claims,
     ...(otherBackups.length > 0 && { otherBackups }),
     deaths: perOwnerKey.flatMap(({ outcomes: each }) => deathReports(responsesIn(each))),
+    ...(hasUnconfirmedRelease(state, releases, silent) && { mayBeOpened: true }),
     isHeard,
     ...(clockAheadMs === null && unheardReasonOf(perOwnerKey)),
     clockAheadMs,

@@ -3,7 +3,7 @@ import { cryptoReady } from '@wardkeep/crypto/internal';
 import { buildFederation, sampleStatements } from '@wardkeep/testing';
 import { dropClaim } from '../claimant/drop-claim.js';
 import { changeState, memoryStore, readState, type DeviceState } from '../core/index.js';
-import { findNewExposures, type Releases } from './exposures.js';
+import { findNewExposures, hasUnconfirmedRelease, type Releases } from './exposures.js';
 
 beforeAll(() => cryptoReady());
 
@@ -31,6 +31,21 @@ it.each(['recovery', null] as const)(
     expect(await count()).toBe(0);
   },
 );
+
+it.each([
+  [2, 2, true],
+  [2, 1, true],
+  [1, 1, false],
+  [2, 0, false],
+  [3, 1, false],
+  [0, 3, false],
+])('with %d of 3 reports of a release and %d silent guardians, calls it unconfirmed: %s', async (count, silent, is) => {
+  const { claim, manifest } = sampleStatements(buildFederation({ guardians: 3 }));
+  const reports = new Map([1, 2, 3].slice(0, count).map((index) => [index, { status: 'released' }]));
+  const claims = [{ claimId: claim.id, backupId: manifest.body.header.backupId, kind: 'inheritance', reports }];
+  const found = { federationId: claim.body.federationId, size: { recoverThreshold: 3 }, claims, others: [] };
+  expect(hasUnconfirmedRelease(await readState({ store: memoryStore() }), found as never, silent)).toBe(is);
+});
 
 it('takes the release of a will to a recovery for a take-over, which opens nothing', () => {
   const { claim, manifest } = sampleStatements(buildFederation({ guardians: 3 }));

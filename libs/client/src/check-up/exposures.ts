@@ -35,6 +35,17 @@ export function findNewExposures(state: DeviceState, found: Releases, learnedAt:
     .map(({ backupId, claimId, kind }) => exposureState.parse({ federationId, backupId, claimId, kind, learnedAt }));
 }
 
+/**
+ * Whether some guardians report a new release, and the silent ones could confirm it. One liar can cause this while others are
+ * away, so it is never stored.
+ */
+export function hasUnconfirmedRelease(state: DeviceState, found: Releases, silent: number): boolean {
+  const countWith = (recoverThreshold: number): number =>
+    findNewExposures(state, { ...found, size: { recoverThreshold } }, 0).length;
+  const { recoverThreshold } = found.size;
+  return countWith(Math.max(1, recoverThreshold - silent)) > countWith(recoverThreshold);
+}
+
 export async function saveExposures(context: ClientContext, found: Releases): Promise<void> {
   const now = federationTime(context, found);
   if (findNewExposures(await readState(context), found, now).length === 0) return;

@@ -95,6 +95,7 @@ async function checkFederation(context: ClientContext, federationId: FederationI
     const result = await checkUp(context, federationId);
     const aheadMs = result.clockCorrectedMs ?? result.clockAheadMs;
     if (aheadMs !== null) notices.push({ type: 'clock-wrong', federationId, aheadMs });
+    if (result.mayBeOpened === true) notices.push({ type: 'may-be-opened', federationId });
     const { config } = await openFederation(context, federationId);
     notices.push(...checkUpNotices(result, await readState(context), config));
     if (!result.isHeard)

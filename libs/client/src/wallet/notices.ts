@@ -59,8 +59,8 @@ type BackupNotice =
       isRecoveryForgotten?: true;
       wallet?: number;
     }
-  /** It lacks her new memorable information, phrase or address, or a removed heir may know its phrase. If she wants it so, call `keepUnchanged`. */
-  | { type: 'change-unfinished'; subject: 'memorable' | 'phrase' | 'known-phrase' | 'mail' }
+  /** It lacks her new memorable information, phrase or address, or it names a removed heir, or he may know its phrase. If she wants it so, call `keepUnchanged`. */
+  | { type: 'change-unfinished'; subject: 'heir' | 'memorable' | 'phrase' | 'known-phrase' | 'mail' }
   /** The backup was made `withoutSpare`, and still has none. She must keep her own copy. */
   | { type: 'no-spare' }
   /** No mail would warn her of a claim. */
@@ -73,6 +73,8 @@ type BackupNotice =
 type FederationNotice =
   /** Claims and health are unknown, usually because the device is offline. Earlier notices may still hold. */
   | { type: 'unchecked'; code: string }
+  /** Some guardians say that a claim has opened a backup, and too few responded to confirm it. She should call them now. */
+  | { type: 'may-be-opened' }
   /** The client corrects for it while t guardians agree on the time. Times in notices are the guardians'. */
   | { type: 'clock-wrong'; aheadMs: number }
   /** The guardians are closing their federation, so she needs a backup elsewhere. */
@@ -108,6 +110,7 @@ const URGENCY: Readonly<Record<WalletNotice['type'], number>> = {
     overridden: 1,
     'taken-over': 1,
     released: 2,
+    'may-be-opened': 2,
     'veto-pending': 2,
     'death-notice': 3,
     deleted: 4,

@@ -61,6 +61,8 @@ pub enum ClaimKind {
 #[non_exhaustive]
 #[serde(rename_all = "kebab-case")]
 pub enum ChangeSubject {
+    /// The removal of an heir.
+    Heir,
     /// A new secret phrase, because a removed heir may know the present one.
     KnownPhrase,
     /// The new address for warnings.
@@ -123,8 +125,8 @@ pub enum WalletNotice {
         /// When it was signed.
         signed_at: u64,
     },
-    /// It lacks her new memorable information, phrase or address, or a removed heir may know its phrase. If she
-    /// wants it so, call `keep_unchanged`.
+    /// It lacks her new memorable information, phrase or address, or it names a removed heir, or he may know its
+    /// phrase. If she wants it so, call `keep_unchanged`.
     #[non_exhaustive]
     ChangeUnfinished {
         /// Identifies the backup or will, in all its versions.
@@ -219,6 +221,13 @@ pub enum WalletNotice {
         message: String,
         /// The position of the wallet among those given to `check_wallets`.
         wallet: usize,
+    },
+    /// Some guardians say that a claim has opened a backup, and too few responded to confirm it. She should call
+    /// them now.
+    #[non_exhaustive]
+    MayBeOpened {
+        /// The Wardkeep federation, not a Fedimint one.
+        federation_id: String,
     },
     /// The backup was made `without_spare`, and still has none. She must keep her own copy.
     #[non_exhaustive]

@@ -30,6 +30,10 @@ describe('the findings of a check-up', () => {
     expect(alertsOf({})).toEqual([]);
   });
 
+  it('put a release that too few could confirm above the claim', () => {
+    expect(alertsOf({ mayBeOpened: true, claims: [claim('recovery')] })).toEqual(['mayBeOpened', 'recovery']);
+  });
+
   it.each(['recovery', 'inheritance'])("warn of someone else's open %s claim", (kind) => {
     expect(alertsOf({ claims: [claim(kind)] })).toEqual([kind]);
     expect(alertsOf({ claims: [claim(kind, 'vetoed')] })).toEqual([]);

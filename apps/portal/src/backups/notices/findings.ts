@@ -14,7 +14,15 @@ export interface Checked {
 }
 
 export interface Finding {
-  readonly kind: Trouble | 'recovery' | 'inheritance' | 'overridden' | 'death' | 'unchecked' | 'vetoPending';
+  readonly kind:
+    | Trouble
+    | 'recovery'
+    | 'inheritance'
+    | 'overridden'
+    | 'death'
+    | 'unchecked'
+    | 'vetoPending'
+    | 'mayBeOpened';
   /** This device's items that are in this trouble. */
   readonly items: readonly Item[];
 }
@@ -51,6 +59,7 @@ export function findingsOf(checked: Checked, device: Device): Finding[] {
   );
   if (pending.some(({ federationId }) => federationId === federation.federationId)) kinds.add('vetoPending');
   if (found !== undefined) {
+    if (found.mayBeOpened === true) kinds.add('mayBeOpened');
     if (isBlocked(found, device)) kinds.add('overridden');
     if (found.deaths.some(({ isAnswered }) => !isAnswered)) kinds.add('death');
   }

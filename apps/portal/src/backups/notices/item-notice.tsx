@@ -8,7 +8,7 @@ import { AnswerRelease } from './answer-release.js';
 import { type Finding, openedIn, wordingOf } from './findings.js';
 import { StopOpened } from './stop-opened.js';
 
-const EXPOSED: ReadonlySet<Finding['kind']> = new Set(['opened', 'takenOver', 'handed']);
+const EXPOSED: ReadonlySet<Finding['kind']> = new Set(['opened', 'takenOver', 'handed', 'mayBeOpened']);
 
 /**
  * Says what is wrong with some items, in the start page's words. Their rows have the details. It is short, so that the

@@ -55,6 +55,7 @@ function PendingCard({ act, overview, isBusy, onChoose }: PendingCardProps): Rea
             {t(`pending.reverse.${reversedBy}`)}
           </Button>
         ) : null}
+        {reversedBy === 'undoChange' ? <Text size="sm">{t('pending.undoWaits')}</Text> : null}
       </Stack>
     </Alert>
   );
@@ -98,7 +99,7 @@ export function PendingActs({ only }: { readonly only?: (act: PendingAct) => boo
       ))}
       {isRefused ? <Text fw={600}>{t('pending.refused')}</Text> : null}
       <ErrorNotice error={task.error} />
-      {chosen === null || task.isRunning || task.error !== null ? null : (
+      {chosen === null || task.isRunning || task.error !== null || acts.length > 0 ? null : (
         <Alert color="ward" role="status" icon={<Icon name="check" />}>
           {t(chosen === 'resend' ? 'pending.confirmed' : 'pending.reversed')}
         </Alert>

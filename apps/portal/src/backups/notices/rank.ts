@@ -20,6 +20,7 @@ export const TROUBLES = [...EXPOSED, ...FAILING] as const;
 /** Gravest first. */
 const RANK = [
   ...EXPOSED,
+  'mayBeOpened',
   // Someone is trying to get it, or may be trying unseen. She can still stop that.
   'recovery',
   'inheritance',

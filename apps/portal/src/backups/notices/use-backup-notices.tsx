@@ -65,7 +65,7 @@ export function useBackupNotices(federations: readonly FederationView[], overvie
       ),
     }));
     const troubles = findings
-      .filter(({ kind }) => isTrouble(kind) || kind === 'vetoPending')
+      .filter(({ kind }) => isTrouble(kind) || kind === 'vetoPending' || kind === 'mayBeOpened')
       .map((finding): Notice => ({
         kind: finding.kind,
         id,

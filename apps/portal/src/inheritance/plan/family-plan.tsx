@@ -1,7 +1,7 @@
 import { Alert, Button, Checkbox, Group, List, Stack, Text } from '@mantine/core';
 import type { OwnPolicy } from '@wardkeep/client/internal';
 import { type HeirsCondition, LIMITS } from '@wardkeep/protocol/internal';
-import { ErrorText, Icon, Page, SectionCard, UnsavedInputGuard, useFormat, useNow } from '@wardkeep/ui';
+import { ErrorText, Icon, isPendingError, Page, SectionCard, UnsavedInputGuard, useFormat, useNow } from '@wardkeep/ui';
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, useNavigate } from 'react-router';
@@ -112,7 +112,9 @@ export function FamilyPlan({ plans, plan, shown, isPeopleOnly, isOneItem }: Fami
   const now = useNow(60_000);
   const name = usePlanName()(plan);
   const { federation, unlock } = plan;
-  const unfinished = (useOverview().data?.enrolments ?? []).filter(
+  const { enrolments = [], pendingActs = [] } = useOverview().data ?? {};
+  const error = isPendingError(task.error) && pendingActs.length === 0 ? null : task.error;
+  const unfinished = enrolments.filter(
     ({ backupId: id, beneficiaries = [] }) => beneficiaries.length > 0 && !backupIdsOf(plan).includes(id),
   );
   const { policy } = shown;
@@ -166,6 +168,8 @@ export function FamilyPlan({ plans, plan, shown, isPeopleOnly, isOneItem }: Fami
       const onSaved = (next: PlanItem): void =>
         setItems((all) => all.map((each) => (each.backup === next.backup ? next : each)));
       await saveChanges(client, previewed, onSaved, options);
+      for (const { backup } of items.filter((item) => !chosen.includes(item)))
+        await client.keepUnchanged(backup.backupId, 'heir', options);
       setSaved(true);
       forget();
       forgetExcluded();
@@ -241,7 +245,7 @@ export function FamilyPlan({ plans, plan, shown, isPeopleOnly, isOneItem }: Fami
           {done.length > 0 && changes.length > 0 ? (
             <ErrorText>{t('family.items.partly', { saved: labelsOf(done), unsaved })}</ErrorText>
           ) : null}
-          {task.error === null ? null : <TooFewNotice error={task.error} federation={federation} />}
+          {error === null ? null : <TooFewNotice error={error} federation={federation} />}
           {fault === null ? null : <ErrorText>{t(`family.faults.${fault}`)}</ErrorText>}
           <Stack gap="sm">
             <Button

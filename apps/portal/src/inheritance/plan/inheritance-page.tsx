@@ -182,7 +182,9 @@ function Inheritance({ overview, plans }: Plans): React.JSX.Element {
         </>
       )}
       <UnfinishedChanges
-        only={(change) => isOwn(change) && (change.subject.endsWith('phrase') || added !== undefined)}
+        only={(change) =>
+          isOwn(change) && (change.subject === 'heir' || change.subject.endsWith('phrase') || added !== undefined)
+        }
       />
       <UnrestoredNotice />
       <OtherItemsNotice />

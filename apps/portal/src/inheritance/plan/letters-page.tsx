@@ -3,6 +3,7 @@ import { Icon, Page } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, Navigate, useLocation, useParams, useSearchParams } from 'react-router';
+import { PendingActs } from '../../backups/notices/pending-acts.js';
 import { type Arrival, EnrolledNotices } from '../../kit/enrolled-notices.js';
 import { NameOption, useNameChoice } from '../../kit/name-option.js';
 import { PaperActions, Papers } from '../../kit/paper-actions.js';
@@ -69,6 +70,9 @@ function Letters(props: {
       text={t(needsPhrase ? 'letters.textWithPhrase' : 'letters.text', { count })}
     >
       <EnrolledNotices arrival={arrival} />
+      <div className="ward-no-print" style={{ display: 'contents' }}>
+        <PendingActs only={({ type }) => type === 'policy'} />
+      </div>
       {arrival.saved === true ? (
         <Alert color="ward" role="status" icon={<Icon name="check" />}>
           {t('letters.saved')}

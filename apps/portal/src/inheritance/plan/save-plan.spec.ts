@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import type { OwnPolicy, PolicyChange } from '@wardkeep/client/internal';
+import { type OwnPolicy, type PolicyChange, TooFewGuardiansError } from '@wardkeep/client/internal';
 import { draftOf, type FamilyDraft, pendingChanges } from './family-draft.js';
 import { BEN, itemOf, nameExecutors, NOW } from './plans.fixture.js';
 import type { PlanItem } from './plans.js';
@@ -30,6 +30,22 @@ describe('when release conditions are saved for several items', () => {
     const mails = (edit: Partial<FamilyDraft>) => changes(edit).map(({ draft }) => draft.owner.mail);
     expect(mails({ facts: 'x' })).toEqual(['a@example.org', 'b@example.org', 'c@example.org']);
     expect(new Set(mails({ owner: { ...saved.owner, mail: 'n@example.org' } }))).toEqual(new Set(['n@example.org']));
+  });
+
+  it('signs the other items although the first ends pending', async () => {
+    const sent: string[] = [];
+    const client = {
+      nameExecutors,
+      readPolicy: async () => items[0]!.policy,
+      previewPolicyChange: async () => ({ differences: [], needsConsent: false, consent: '' }),
+      async changePolicyChecked({ backupId }: PolicyChange) {
+        sent.push(backupId);
+        throw Object.assign(new TooFewGuardiansError('carry', 3, 2, []), { isPending: true });
+      },
+    };
+    const previewed = await previewChanges(client, changes({ silenceSeconds: 60 }), {});
+    await expect(saveChanges(client, previewed, () => undefined, {})).rejects.toMatchObject({ isPending: true });
+    expect(sent).toEqual(['a', 'b', 'c']);
   });
 
   it('leaves only the unsaved items after a failure', async () => {

@@ -1,6 +1,6 @@
 /** Applies one set of release conditions to several items, each of which has its own policy (docs/adr/claims.md). */
 import type { BrowserClient, CallOptions } from '@wardkeep/client/browser';
-import type { ChangePreview, PolicyChange } from '@wardkeep/client/internal';
+import { type ChangePreview, isPendingError, type PolicyChange } from '@wardkeep/client/internal';
 import { plainText } from '@wardkeep/protocol/internal';
 import { draftOf, executorsIn, type FamilyDraft, signedOf, unreadableExecutors } from './family-draft.js';
 import { personKey, type PlanItem } from './plans.js';
@@ -98,7 +98,8 @@ export async function previewChanges(
 }
 
 /**
- * Signs the policies one by one, and stops at the first failure.
+ * Signs the policies one by one, and stops at the first that is not done. One that ends pending does not stop the others,
+ * because confirming it later would leave them behind.
  *
  * @param onSaved - receives each item with its new policy, so that a retry leaves it out
  */
@@ -108,9 +109,16 @@ export async function saveChanges(
   onSaved: (item: PlanItem) => void,
   options: CallOptions,
 ): Promise<void> {
+  const pending: unknown[] = [];
   for (const { backup, change, consent } of changes) {
     const { backupId, federationId } = backup;
-    await client.changePolicyChecked({ ...change, consent }, options);
-    onSaved({ backup, policy: await client.readPolicy(backupId, federationId, options) });
+    try {
+      await client.changePolicyChecked({ ...change, consent }, options);
+      onSaved({ backup, policy: await client.readPolicy(backupId, federationId, options) });
+    } catch (error) {
+      if (!isPendingError(error) || options.signal?.aborted === true) throw error;
+      pending.push(error);
+    }
   }
+  if (pending.length > 0) throw pending[0];
 }

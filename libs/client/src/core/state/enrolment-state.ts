@@ -90,6 +90,8 @@ export const backupState = z.strictObject({
   newIdentity: typedIdentity.optional(),
   /** A warning address that she wants for this item although her others have a different one. */
   keptMail: z.string().max(254).optional(),
+  /** The heirs whom she has removed from another of her items, until she has said that this one keeps them. */
+  removedElsewhere: z.array(typedIdentity).optional(),
   /** Time at which a requested deletion takes effect. */
   endsAt: timestampField.optional(),
   /** For a will that was taken over unopened: the key that decrypts the former owner key's plan. */

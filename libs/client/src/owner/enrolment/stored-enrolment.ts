@@ -143,7 +143,7 @@ export async function saveBackup(context: ClientContext, entry: StoredEnrolment,
 function carriedOver(
   { backups }: DeviceState,
   entry: StoredEnrolment,
-): Pick<StoredBackup, 'newIdentity' | 'keptMail' | 'recentStatements'> {
+): Pick<StoredBackup, 'newIdentity' | 'keptMail' | 'removedElsewhere' | 'recentStatements'> {
   const replaced = backups.find((old) => isSameBackup(old, entry));
   const recent = replaced?.recentStatements ?? [];
   const checkIn = recent.findLast((text) => parseEnvelope(text).body.type === 'check-in');
@@ -151,6 +151,7 @@ function carriedOver(
   return {
     newIdentity: replaced?.newIdentity,
     keptMail: replaced?.keptMail,
+    removedElsewhere: replaced?.removedElsewhere,
     ...(kept.length > 0 && { recentStatements: kept }),
   };
 }

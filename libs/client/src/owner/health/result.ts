@@ -122,6 +122,8 @@ export interface CheckUpResult {
   readonly otherBackups?: readonly string[];
   /** A living owner should refute these with a check-in. */
   readonly deaths: readonly DeathReport[];
+  /** Set if some guardians say that a claim has opened a backup, and too few responded to confirm it. She should call them now. */
+  readonly mayBeOpened?: true;
   /** True if the responders intersect every approving quorum. If false, an empty `claims` proves nothing. */
   readonly isHeard: boolean;
   /** Why too few were heard, if guardians say why. Show it instead of advice about the connection. */

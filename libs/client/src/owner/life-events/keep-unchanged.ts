@@ -26,6 +26,7 @@ export async function keepUnchanged(
   const find = (id: string | undefined) => state.backups.find((each) => each.backupId === id);
   const stored = find(backupId);
   if (stored === undefined) throw new InputError('NOT_ENROLLED', 'this device has no such backup');
+  if (subject === 'heir') return changeBackup(context, stored, { removedElsewhere: undefined });
   if (subject === 'mail') return changeBackup(context, stored, { keptMail: (await mailOf(state, stored))?.address });
   if (subject !== 'memorable') await changeBackup(context, stored, { formerHeirs: undefined });
   const changes = await unfinishedChangesIn(state, context.clock.now());

@@ -61,6 +61,31 @@ async function unfinished(): Promise<string[][]> {
   return changes.map(({ subject, backupId }) => [subject, backupId]);
 }
 
+describe('when an heir is removed from one item', () => {
+  async function remove(backupId: BackupId, on = device) {
+    const { change, consent } = await previewBeneficiaryChange(device, { backupId, add: [], remove: [BEN] });
+    await changePolicyChecked(on, { ...change, consent });
+  }
+  const stillNamedIn = async () => (await unfinished()).flatMap(([subject, id]) => (subject === 'heir' ? [id] : []));
+
+  it('lists each other item that names him, also while the removal is pending, until he is gone or kept', async () => {
+    const [will, note, seed] = [
+      await add(await leftTo(BEN, OLD)),
+      await add(await leftTo(BEN, OLD)),
+      await add(await leftTo(BEN, OLD)),
+    ];
+    await add(await leftTo(EVA, NEW));
+    const cutOff = faulty(drop(({ path }) => path === '/v1/statements'));
+    await expect(remove(will, cutOff)).rejects.toMatchObject({ isPending: true });
+    expect(await stillNamedIn()).toEqual([note, seed]);
+    await renewWith(note, await leftTo(BEN, NEW));
+    await keepUnchanged(device, seed, 'heir');
+    expect(await stillNamedIn()).toEqual([note]);
+    await remove(note);
+    expect(await stillNamedIn()).toEqual([seed]);
+  });
+});
+
 describe('when one item gets a new secret phrase', () => {
   it('lists the others for the same heirs until they have that phrase', async () => {
     const [seed, will] = [await add(await leftTo(BEN, OLD)), await add(await leftTo(BEN, OLD))];

@@ -8,6 +8,7 @@ import {
   type IdentityInput,
 } from '@wardkeep/protocol/internal';
 import { readState, type ClientContext, type DeviceState, type StoredBackup } from '../../core/index.js';
+import { withPendingPolicy } from '../acts/pending-acts.js';
 import { mailOf } from '../confirm-mail.js';
 import { getOwnerKey } from '../owner-key.js';
 import { readPlan } from '../read-policy.js';
@@ -18,12 +19,13 @@ import { haveSameOwner, isAmong, mayBeSamePerson, mayHaveSameOwner } from './sam
 /** A change that one of her items still lacks. */
 export interface UnfinishedChange {
   /**
+   * - `heir`: it still names an heir whom she has removed from another item. Call `removeBeneficiary`.
    * - `memorable`: another backup has got new memorable information. `renew` this one with it and `isNewMemorable`.
    * - `phrase`: another item for the same heirs has a newer secret phrase. `renew` this one with that phrase.
    * - `known-phrase`: an heir whom she has removed may know its phrase. `renew` it with a new one.
    * - `mail`: another item has a different warning address. Ask which she wants, and call `changeContactForOwner`.
    */
-  readonly subject: 'memorable' | 'phrase' | 'known-phrase' | 'mail';
+  readonly subject: 'heir' | 'memorable' | 'phrase' | 'known-phrase' | 'mail';
   readonly federationId: FederationId;
   readonly backupId: BackupId;
   /** The item that has the change, or for `mail` the newest conditions. Missing for `known-phrase`. */
@@ -33,10 +35,12 @@ export interface UnfinishedChange {
 interface Item extends StoredBackup {
   readonly address: string | null;
   readonly heirs: readonly IdentityInput[];
+  /** The heirs once a pending change is confirmed. */
+  readonly nextHeirs: readonly IdentityInput[];
 }
 
 /**
- * Lists what her items still lack of a new secret phrase, new memorable information or a new warning address. Each entry
+ * Lists what her items still lack of an heir's removal, a new secret phrase, new memorable information or a new warning address. Each entry
  * stands until the item has the change, or until `keepUnchanged`. Makes no request.
  *
  * @example
@@ -68,6 +72,7 @@ export async function unfinishedChangesIn(
     const phrase = lacks('phrase', findNewer(item, sharingPhrase(item, hers, now), 'phrase'));
     const isKnown = phrase.length === 0 && isPhraseKnownToFormerHeir(item, now);
     return [
+      ...lacks('heir', findRemoval(item, hers, now)),
       ...phrase,
       ...(isKnown ? [{ subject: 'known-phrase', federationId, backupId } as const] : []),
       ...lacks('memorable', hasMemorable(item) ? findNewer(item, hers, 'memorable') : undefined),
@@ -78,9 +83,20 @@ export async function unfinishedChangesIn(
 
 async function readItem(state: DeviceState, stored: StoredBackup): Promise<Item> {
   const address = (await mailOf(state, stored))?.address ?? null;
-  const plan = hasPhrase(stored) ? await readPlan(stored, getOwnerKey(state, stored)) : null;
-  const heirs = (plan?.executors ?? []).map(({ identity }) => identityInputOf(identity));
-  return { ...stored, address, heirs };
+  const heirsOf = async (backup: StoredBackup) =>
+    ((await readPlan(backup, getOwnerKey(state, stored)))?.executors ?? []).map(({ identity }) =>
+      identityInputOf(identity),
+    );
+  const [heirs, next] = [await heirsOf(stored), withPendingPolicy(state, stored)];
+  return { ...stored, address, heirs, nextHeirs: next === stored ? heirs : await heirsOf(next) };
+}
+
+/** An item from which she has removed one of this item's heirs, and to which she has not added him again. */
+function findRemoval({ removedElsewhere = [], nextHeirs }: Item, hers: readonly Item[], now: number): Item | undefined {
+  const left = removedElsewhere.map(identityInputOf).filter((former) => isAmong(nextHeirs, former, now));
+  const wasChanged = (other: Item): boolean =>
+    parseEnvelopeOf(other.policy, 'policy').body.number > 1 || other.nextHeirs !== other.heirs;
+  return hers.find((other) => wasChanged(other) && left.some((former) => !isAmong(other.nextHeirs, former, now)));
 }
 
 function findNewer(item: Item, group: readonly Item[], subject: 'memorable' | 'phrase'): Item | undefined {
