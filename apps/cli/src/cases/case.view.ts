@@ -103,7 +103,7 @@ const UNCLAIMABLE = Object.freeze({
 
 function historyLines(backup: CaseBackup): string[] {
   const { deletedAt, renamedAt, isSuperseded, waitRestartedAt } = backup;
-  const effect = isSuperseded ? 'only an override can undo that' : 'this claim can still open it';
+  const effect = isSuperseded ? 'only an override can undo that' : 'the deletion does not stop this claim';
   return [
     ...enrolmentLines(backup).map((line) => `    ${line}`),
     ...(waitRestartedAt === undefined || isSuperseded

@@ -70,6 +70,11 @@ describe('when a claim is shown', () => {
     expect(linesWith({ outlook })).toMatch(advice);
   });
 
+  it('says that its withdrawal is pending', () => {
+    const act = { actId: 'w', type: 'withdraw', claimId: 'c', backupId: null, signedAt: 1, reversedBy: null };
+    expect(linesWith({ pendingActs: [act] as never })).toMatch(/PENDING.*withdraw/);
+  });
+
   it('offers no recovery of a backup that was vetoed after its release', () => {
     const backups = [{ ...version(1, 1, true), status: 'vetoed' as const }];
     expect(linesWith({ status: 'released', outlook: 'stopped', backups })).toMatch(/: vetoed.*\nNext: if someone else/);

@@ -6,6 +6,7 @@ import {
   type EvidenceReport,
 } from '@wardkeep/client/internal';
 import { earliest, isClosedStatus, reasonOf, type VoteReason } from '@wardkeep/protocol/internal';
+import { pendingActLines } from '../backups/pending-acts.view.js';
 import { NO_BACKUP_ADVICE, versionLine } from '../command/advice.js';
 import { heirsLines } from '../inheritance/claim.view.js';
 import { openable, restoreLines, unavailableLines } from '../release/restore-lines.js';
@@ -41,6 +42,7 @@ export function claimStatusLines(report: ClaimStatusReport): string[] {
   const by = approvals.length === 0 ? '' : ` (guardian ${approvals.join(', ')})`;
   return [
     `Six words: ${words.join(' ')}`,
+    ...pendingActLines(report.pendingActs ?? []),
     ...sentLines(report),
     `The claim is ${shownStatus(report)}, with ${approvalsText(approvals.length, approvalsNeeded)}${by}.`,
     ...rejections.map((guardian) => rejectionLine(guardian, report)),
@@ -165,7 +167,7 @@ function nextStep(report: ClaimStatusReport): string {
   if (report.outlook === 'unknown' && report.status !== 'open')
     return 'UNKNOWN what opens now, because too few guardians could say. Next: try again; if that lasts, call them.';
   if (isClosedStatus(report.status))
-    return 'This claim is closed. If you are the owner, open a new one and talk to the guardians.';
+    return 'This claim is closed. If you still need it, open a new one and talk to the guardians.';
   if (report.heirs?.some(({ missing }) => missing === 'JOINS_TOO_FEW') === true)
     return `Next: each other heir joins from their own device: wardkeep claim join TARGET ${report.claimId}`;
   if (report.status === 'open') return 'Next: meet the remaining guardians, and read them the six words.';

@@ -94,7 +94,7 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   REHEARSALS_TOO_MANY: RENEWAL_ADVICE,
   REHEARSAL_CONFLICT: 'Another device with your Wardkeep key was rehearsing at the same time. Try again.',
   TOO_FEW_GUARDIANS:
-    'Progress is saved. Try again when more guardians are reachable. If their addresses have changed, ask a guardian for a current one. Add --address URL to the command that names your code, or on a device with keys run: wardkeep join URL',
+    'Try again when more guardians are reachable. If their addresses have changed, ask a guardian for a current one. Add --address URL to the command that names your code, or on a device with keys run: wardkeep join URL',
   EPOCH_STALE:
     'Try another guardian. If all of them were restored from files older than their last reshare, ask for a new invite, and open a new claim from an empty folder (--state).',
   PARTS_NOT_HELD: REPAIR_ADVICE,

@@ -23,6 +23,7 @@ import {
   type StoredClaim,
   median,
 } from '../core/index.js';
+import { pendingActsOf, type PendingAct } from '../owner/acts/pending-acts.js';
 import { confirmClaimActs } from '../owner/acts/send-act.js';
 import { changeClaim, getStoredClaim, loadClaim, type OpenedClaim } from './claim/claim-session.js';
 import { summarizeClaim, type ClaimSummary } from './claim/claim-summary.js';
@@ -90,6 +91,8 @@ export interface ClaimStatusReport extends ClaimSummary {
   /** The wills that a recovery can take over; absent if there are none. Keep the claim until each is `taken-over`. */
   readonly wills?: readonly ClaimedWill[];
   readonly evidence: EvidenceReport;
+  /** Present while too few guardians have confirmed its withdrawal, which may end the claim at any time. */
+  readonly pendingActs?: readonly PendingAct[];
   /** Set after `finishRecovery`. Guardians can then no longer be asked, so the report has no votes, dates or backups. */
   readonly isFinished?: true;
 }
@@ -128,12 +131,13 @@ export async function claimStatus(context: ClientContext, claimId?: string): Pro
   );
   rememberListed(context, claim.claimId, queried.backups);
   const { wills } = await settleWills(context, current, queried.responses);
-  const report = { ...buildStatusReport(current, queried, wills), ...reportedCorrection(context, known) };
-  await confirmClaimActs(
-    context,
-    claim.claimId,
-    ['withdrawn', 'expired'].includes(report.status) ? ['claim', 'withdraw'] : ['claim'],
+  const built = buildStatusReport(current, queried, wills);
+  const isOver = ['withdrawn', 'expired'].includes(built.status);
+  await confirmClaimActs(context, claim.claimId, isOver ? ['claim', 'withdraw'] : ['claim']);
+  const pendingActs = pendingActsOf(await readState(context)).filter(
+    (act) => act.type === 'withdraw' && act.claimId === claim.claimId,
   );
+  const report = { ...built, ...reportedCorrection(context, known), ...(pendingActs.length > 0 && { pendingActs }) };
   // A dispute is not stored, and `vetoed` without it would say that the owner has stopped the claim.
   const status = report.status === 'vetoed' && report.dispute !== undefined ? 'approved' : report.status;
   // Cached, so that an app can show the last known status before its first request.
