@@ -155,8 +155,10 @@ const DOCS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   RecoveryPolicy: { '': "The owner's conditions for her own recovery. A missing one is the federation's." },
   ReleaseStatus: {
     '': 'Whether a claim can open a backup.',
+    expired: 'The claim has ended for it.',
     releasable: 'It can be opened now.',
     released: 'Guardians have released it to this claim.',
+    unknown: 'It depends on guardians who did not respond, or cannot act at present.',
     vetoed: 'The owner has vetoed the claim, or it is disputed.',
     waiting: 'A delay or another condition remains.',
   },
@@ -195,6 +197,7 @@ const DOCS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     guardians: 'How many guardians should hold a part.',
     healthy: 'How many proved that they do.',
     invites: 'The invites that the backup lacks.',
+    subject: 'What the backup lacks.',
     isLost: 'Set if so many guardians report its loss that the rest cannot restore it.',
     isRecoverable: 'Whether enough guardians proved it for a recovery.',
     isWaiting: 'Whether it only waits for guardians, so that a later `checkWallets` finishes it.',

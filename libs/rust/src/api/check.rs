@@ -133,6 +133,7 @@ pub enum WalletNotice {
         backup_id: String,
         /// The Wardkeep federation, not a Fedimint one.
         federation_id: String,
+        /// What the backup lacks.
         subject: ChangeSubject,
     },
     /// A thief may have changed the conditions of a restored item. Show `fetch_conditions`, then call

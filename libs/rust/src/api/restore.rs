@@ -112,11 +112,13 @@ pub struct Dispute {
 #[non_exhaustive]
 #[serde(rename_all = "kebab-case")]
 pub enum ReleaseStatus {
+    /// The claim has ended for it.
     Expired,
     /// It can be opened now.
     Releasable,
     /// Guardians have released it to this claim.
     Released,
+    /// It depends on guardians who did not respond, or cannot act at present.
     Unknown,
     /// The owner has vetoed the claim, or it is disputed.
     Vetoed,
