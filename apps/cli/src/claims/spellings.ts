@@ -67,7 +67,10 @@ export async function chooseSpelling(context: ClientContext): Promise<string | u
   const chosen =
     live.find(({ items = [] }) => items.some(({ isFinished }) => !isFinished)) ??
     live.find(({ backups, wills }) => backups.length > 0 || wills !== undefined);
-  return (chosen ?? live[0])?.claimId;
+  const [first] = live;
+  // An approved spelling whose wait still runs may yet find what the first has not.
+  const waiting = live.find(({ status, outlook }) => status === 'approved' && outlook !== 'not-found');
+  return (chosen ?? (first?.outlook === 'not-found' ? waiting : undefined) ?? first)?.claimId;
 }
 
 export function spellingLines(others: Awaited<ReturnType<typeof listSpellings>>): string[] {

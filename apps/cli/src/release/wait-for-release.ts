@@ -30,7 +30,9 @@ export async function waitForRelease(context: ClientContext, claimId: string | u
     const isDue = context.clock.now() - sentAt >= RESEND_MS;
     const report = await (isDue ? statusAndSend : claimStatus)(context, claimId ?? (await chooseSpelling(context)));
     if (isDue && report.evidence.canSend) sentAt = context.clock.now();
-    const pause = pauseBefore(report, context.clock.now());
+    const isEmpty = claimId === undefined && report.outlook === 'not-found';
+    const hasOtherSpelling = isEmpty && ((await chooseSpelling(context)) ?? report.claimId) !== report.claimId;
+    const pause = hasOtherSpelling ? MIN_POLL_MS : pauseBefore(report, context.clock.now());
     if (pause === null) return report;
     await context.clock.sleep(pause, context.signal);
     if (context.signal?.aborted === true) throw new CliError('INTERRUPTED', 'interrupted');
