@@ -165,7 +165,7 @@ export class CasesService {
     const { tasks, ...progress } = await this.tasks.progressOf(snapshot);
     const stopped = [...snapshot.backups, ...snapshot.wills].filter((each) => each.state.status === 'vetoed');
     const isDisputed = stopped.length > 0 && stopped.every((each) => each.isDisputed);
-    const hasDate = progress.stage === 'ready' || progress.waitEndsAt !== null;
+    const hasDate = ['ready', 'blocked'].includes(progress.stage) || progress.waitEndsAt !== null;
     const isDateEstimated =
       hasDate && snapshot.backups.some((each) => this.dates.find(snapshot, each)?.isEstimate === true);
     const awaitedGuardians = progress.waitEndsAt === null ? null : this.dates.findAwaited(snapshot);
