@@ -84,6 +84,8 @@ describe('when an owner has a bad line', () => {
     await line.follow(page, async () => {
       await steps.chooseForItem(page, 'Change or renew');
       await press('Start');
+      // The form opens for what the backup holds, which is a note.
+      await page.getByText('Seed', { exact: true }).click();
       const seed = page.getByRole('textbox', { name: 'Wallet seed' });
       await seed.fill(SEED.replace('sausage', 'sausgae'));
       await expectText('Check the spelling');

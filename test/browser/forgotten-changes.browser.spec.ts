@@ -93,8 +93,11 @@ it('reports a forgotten waiting period, which a renewal shows and saves again', 
   expect(await fetchPolicy(device, backupId)).toMatchObject({ number: 3, paths: { recovery: { delaySeconds } } });
 });
 
-it.each(['renewal', 'enrolment'] as const)('reports a forgotten %s as lost, until she renews', async (name) => {
-  const page = await openPortal(name, 'A backup is lost', 'This backup is lost');
+it.each([
+  ['renewal', 'An older one opens instead'],
+  ['enrolment', 'This backup is lost'],
+] as const)('reports a forgotten %s with “%s”, until she renews', async (name, detail) => {
+  const page = await openPortal(name, 'A backup is lost', detail);
   await reachReview(page, owners[name]);
   await confirmRenewal(page);
   await expectRepaired(page);
