@@ -176,7 +176,7 @@ describe('when a page gets invalid or hostile input', () => {
   let page: Page;
 
   it('rejects a URL or a truncated code as an invite', async () => {
-    page = await (await newPerson()).open(`${federation.at(1).url}/#/protect`);
+    page = await (await newPerson()).open(`${federation.home}/#/protect`);
     const invite = page.getByLabel('Invite code');
     await invite.fill('https://example.org/');
     await clickContinue(page);
@@ -187,7 +187,7 @@ describe('when a page gets invalid or hostile input', () => {
   });
 
   it('rejects evidence whose content is not the declared file type', async () => {
-    await page.goto(`${federation.at(1).url}/#/recover`);
+    await page.goto(`${federation.home}/#/recover`);
     await page.getByRole('textbox').fill(federation.plainInvite());
     await clickContinue(page);
     await page.getByText('Documents or admission code').click();

@@ -34,7 +34,7 @@ describe('when her tab stays on the success, and someone else recovers her only 
   let claim: claims.TestClaim;
 
   it('warns of the claim there', async () => {
-    page = await (await steps.Person.with(browser)).open(federation.at(1).url);
+    page = await (await steps.Person.with(browser)).open(federation.home);
     await steps.enrolNote(page, federation.plainInvite(), { identity: JON, memorable: MEMORABLE, note: 'a note' });
     claim = await claims.claimAs(federation, JON, { approvedBy: [1, 2] });
     await claims.untilReleasable(claim);
@@ -97,7 +97,7 @@ it('says who still inherits while the renewal that removes him waits for a guard
   const people = [{ surname: 'Keller', givenNames: 'Ben', dateOfBirth: '1990-01-02' }];
   const owner = claims.newIdentity();
   const backupId = await leaveItem(device, { owner, people, label: 'Savings', remembersName: true });
-  page = await steps.importDeviceState(await steps.Person.with(browser), federation.at(1).url, device);
+  page = await steps.importDeviceState(await steps.Person.with(browser), federation.home, device);
   await page.context().route(`${federation.at(3).url}${PUBLIC_API.stage.path}`, (route) => route.abort());
   await steps.goToPath(page, `/backups/${backupId}/change`);
   await press('Start');

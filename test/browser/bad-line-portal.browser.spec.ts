@@ -34,7 +34,7 @@ async function newPhone(path = '/'): Promise<void> {
   const person = await steps.Person.with(browser, { viewport: steps.SIZES.phone });
   line = await BadLine.of(person);
   phones.push({ person, line });
-  page = await person.open(`${federation.at(1).url}/#${path}`);
+  page = await person.open(`${federation.home}/#${path}`);
 }
 
 async function readWords(name: string): Promise<string> {

@@ -36,7 +36,7 @@ async function afterTheft(isWill: boolean) {
   const { device, claimId } = await stealPhone(federation, time, { override: 'too early', isWill });
   const person = await Person.with(browser);
   await time.follow(person);
-  return { claimId, page: await importDeviceState(person, federation.at(1).url, device) };
+  return { claimId, page: await importDeviceState(person, federation.home, device) };
 }
 
 async function chooseCara(page: Page, screen: string): Promise<void> {
@@ -76,7 +76,7 @@ it('tells the overridden device so, and that its veto has not stopped the claim'
   const { staleCopy } = await stealPhone(federation, time, { override: 'exact', days: 0 });
   const person = await Person.with(browser);
   await time.follow(person);
-  const page = await importDeviceState(person, federation.at(1).url, staleCopy);
+  const page = await importDeviceState(person, federation.home, staleCopy);
   await goToPath(page, '/');
   await page.getByText('If it is yours, call them now.').click();
   await expect(page.getByText('they can withdraw the report')).toBeVisible();

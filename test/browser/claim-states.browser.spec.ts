@@ -53,7 +53,7 @@ async function browserOf(context: ClientContext): Promise<Person> {
   const person = await Person.with(browser);
   people.push(person);
   await time.follow(person);
-  page = await importDeviceState(person, federation.at(1).url, context);
+  page = await importDeviceState(person, federation.home, context);
   return person;
 }
 
@@ -74,7 +74,7 @@ async function show(claimId: string): Promise<void> {
 
 /** Opens a claim in a new tab, which has the present time and remembers no earlier answer. */
 async function showInNewTab(claimId: string): Promise<void> {
-  claimantPage = await claimant.replace(claimantPage, `${federation.at(1).url}/#/claims/${claimId}`);
+  claimantPage = await claimant.replace(claimantPage, `${federation.home}/#/claims/${claimId}`);
   page = claimantPage;
 }
 
@@ -371,7 +371,7 @@ describe('when an owner recovers with a recovery kit', () => {
     const owner = await Person.with(browser);
     people.push(owner);
     await time.follow(owner);
-    page = await owner.open(`${federation.at(1).url}/#${kit}`);
+    page = await owner.open(`${federation.home}/#${kit}`);
     const journey = await Journey.start(page);
     await heading('Recover your own backup');
     await page.getByRole('checkbox', { name: /matches/ }).check();

@@ -35,7 +35,7 @@ it('leaves a deleted backup out of her plans, and finishes its renewal only afte
   await fails(commitRenewal(faulty(device, drop(STAGE)), { ...request, backupId }), 'TOO_FEW_GUARDIANS');
   await deleteBackup(copy, backupId);
 
-  const page = await importDeviceState(await Person.with(browser), federation.at(1).url, device);
+  const page = await importDeviceState(await Person.with(browser), federation.home, device);
   await goToPath(page, '/inheritance');
   await expect(page.getByRole('heading', { name: 'A backup was deleted' })).toBeVisible();
   expect(await page.getByRole('main').getByText('Safe', { exact: true }).count()).toBe(1);

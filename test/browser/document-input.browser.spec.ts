@@ -25,7 +25,7 @@ beforeAll(async () => {
   ]);
   const { identity } = await enrolPerson(federation);
   const { device, claimId } = await claimAs(federation, identity, { approvedBy: [1] });
-  page = await importDeviceState(await Person.with(browser), federation.at(1).url, device);
+  page = await importDeviceState(await Person.with(browser), federation.home, device);
   await goToPath(page, `/claims/${claimId}`);
 }, 120_000);
 afterAll(async () => {

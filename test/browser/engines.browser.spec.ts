@@ -55,7 +55,7 @@ for (const engine of ENGINES) {
     it(
       'an owner protects a note from an invite link, and has her keys after a reload',
       async () => {
-        const page = await open(`${federation.at(1).url}/#${(await federation.createInvite()).code}`);
+        const page = await open(`${federation.home}/#${(await federation.createInvite()).code}`);
         await page.check('A guardian, in person');
         await page.typeIdentity(owner);
         await page.press('Continue');
@@ -78,7 +78,7 @@ for (const engine of ENGINES) {
     it(
       'she recovers it in another browser, once a guardian has approved in the admin app',
       async () => {
-        const page = await open(`${federation.at(2).url}/#/recover`);
+        const page = await open(`${federation.home}/#/recover`);
         await page.press('Guardians of');
         await page.check('A guardian read');
         await page.typeIdentity(owner);
@@ -121,7 +121,7 @@ for (const engine of ENGINES) {
           together: 1,
           secrets: { boat: NOTE },
         });
-        const page = await open(federation.at(1).url);
+        const page = await open(federation.home);
         await page.press('Claim an inheritance');
         await page.type('Code or guardian', federation.at(1).url);
         await page.press('Continue');

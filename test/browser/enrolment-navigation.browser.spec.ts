@@ -48,7 +48,7 @@ beforeAll(async () => {
     RunningFederation.found({ inProcess: true, guardians: 3, policies: { payloadBytes: 1024 * KIB } }),
   ]);
   person = await Person.with(browser);
-  page = await person.open(`${federation.at(1).url}/#/`);
+  page = await person.open(`${federation.home}/#/`);
 });
 afterAll(async () => {
   await browser?.close();
@@ -135,7 +135,7 @@ describe('when a file is protected', () => {
 
   it('rejects an empty file as soon as it is chosen', async () => {
     const { code } = await federation.createInvite();
-    await page.goto(`${federation.at(1).url}/#/protect`);
+    await page.goto(`${federation.home}/#/protect`);
     await enterInvite(page, code, IDENTITY);
     await page.getByRole('radio', { name: 'File' }).check();
     const limit = await page.getByText(/^Or drop it here/).innerText();
@@ -199,7 +199,7 @@ describe('when a file is protected', () => {
 describe('when the portal is in dark mode', () => {
   it('gives fields and secondary buttons the same background colour', async () => {
     await page.emulateMedia({ colorScheme: 'dark', reducedMotion: 'reduce' });
-    await page.goto(`${federation.at(1).url}/#/protect`);
+    await page.goto(`${federation.home}/#/protect`);
     const grounds = [page.getByLabel(/^Invite code/), page.getByRole('button', { name: 'Upload photo' })];
     for (const part of grounds) {
       expect(await part.evaluate((element) => getComputedStyle(element).backgroundColor)).toBe(DARK_FIELD);

@@ -69,7 +69,7 @@ beforeAll(async () => {
   for (const node of federation.nodes) await addOperator(node);
   time = new BrowserTime(federation);
   owner = await enrolPerson(federation, { device: await time.device() });
-  portal = await importDeviceState(await newPerson(), federation.at(1).url, owner.device);
+  portal = await importDeviceState(await newPerson(), federation.home, owner.device);
 });
 afterAll(async () => {
   await browser?.close();

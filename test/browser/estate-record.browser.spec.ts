@@ -41,7 +41,7 @@ async function newPerson(): Promise<steps.Person> {
 }
 
 async function pageOf({ device, claimId }: TestClaim): Promise<Page> {
-  const page = await steps.importDeviceState(await newPerson(), federation.at(1).url, device);
+  const page = await steps.importDeviceState(await newPerson(), federation.home, device);
   await steps.goToPath(page, `/heirs/${claimId}`);
   return page;
 }

@@ -66,7 +66,7 @@ describe('when heirs claim the inheritance of a living owner', () => {
     await newOwner(identity);
     await claimOf(identity);
     const alarm = page.getByRole('link', { name: /^Someone is claiming your inheritance/ });
-    await page.goto(federation.at(1).url);
+    await page.goto(federation.home);
     await expect(alarm).toBeVisible();
     await goToPath(page, '/inheritance');
     await expect(page.getByRole('heading', { name: 'Inheritance plan' })).toBeVisible();
@@ -112,7 +112,7 @@ describe('when heirs claim the inheritance of a living owner', () => {
     await page.getByLabel('Language', { exact: true }).selectOption('es');
     await expectText('Esta copia se ha entregado a un heredero');
     expect(await findUntranslated(page)).toEqual([]);
-    await page.goto(`${federation.at(1).url}/#/`);
+    await page.goto(`${federation.home}/#/`);
     await expectText('Se entregó una copia como herencia');
   });
 
@@ -156,7 +156,7 @@ describe('when heirs claim the inheritance of a living owner', () => {
   it("shows the guardians' contacts on a device that lacks the owner key", async () => {
     const stranger = await Person.with(browser);
     people.push(stranger);
-    page = await stranger.open(`${federation.at(1).url}/#/backups`);
+    page = await stranger.open(`${federation.home}/#/backups`);
     await expectText('Is someone claiming your backup?');
     await expectText('call Guardian 1');
     await look('notice-elsewhere');

@@ -98,7 +98,7 @@ it('shows the owner the app, number, words and invites, and saves the whole secr
   ({ backupId } = await protectWallet(federation.device(), { wallet, invite, identity, memorable }));
   const claim = await claimAs(federation, identity, { approvedBy: [1, 2] });
   await untilReleasable(claim);
-  page = await importDeviceState(await Person.with(browser), federation.at(1).url, claim.device);
+  page = await importDeviceState(await Person.with(browser), federation.home, claim.device);
   await page.getByRole('link', { name: /^Continue/ }).click();
   await openBackups(page, memorable);
   await expectText('Backup renewed');
@@ -150,7 +150,7 @@ it('shows an heir the wallet, and the whole text of a newer, malformed or annota
   };
   const secrets = { 'Fedimint wallet': text, ...others };
   const will = await leaveWill(federation, { dead, executors: [heir], phrase: null, together: 1, secrets });
-  page = await (await Person.with(browser)).open(federation.at(1).url);
+  page = await (await Person.with(browser)).open(federation.home);
   await page.getByRole('link', { name: /^Claim an inheritance/ }).click();
   await findGuardians(page, federation.at(1).url);
   await typeIdentity(page, dead);

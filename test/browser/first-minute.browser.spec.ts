@@ -54,7 +54,7 @@ async function newcomer(options: BrowserContextOptions = {}): Promise<void> {
 }
 
 async function openInvite(code?: string): Promise<void> {
-  const link = `${federation.at(1).url}/#${code ?? (await federation.createInvite()).code}`;
+  const link = `${federation.home}/#${code ?? (await federation.createInvite()).code}`;
   page = await person.context.newPage();
   await page.goto(link, { waitUntil: 'commit' });
 }

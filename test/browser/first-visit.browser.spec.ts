@@ -22,7 +22,7 @@ async function visitAfterEnrolment(choices: { readonly mail?: string }): Promise
   const device = await joinedDevice(federation);
   const secrets = [{ label: 'Savings', kind: 'note', bytes: SecretBytes.from(utf8('under the third stone')) }];
   await enrol(device, { identity: newIdentity(), memorable: 'the blue boat at Arosa', secrets, ...choices });
-  page = await steps.importDeviceState(await steps.Person.with(browser), federation.at(1).url, device);
+  page = await steps.importDeviceState(await steps.Person.with(browser), federation.home, device);
   await steps.goToPath(page, '/backups');
 }
 

@@ -31,7 +31,7 @@ let browser: Browser;
 let federation: RunningFederation;
 
 async function openPortal(name: keyof typeof owners, alert: string, advice: string): Promise<Page> {
-  const page = await importDeviceState(await Person.with(browser), federation.at(1).url, owners[name].device);
+  const page = await importDeviceState(await Person.with(browser), federation.home, owners[name].device);
   await expect(page.getByText(alert)).toBeVisible();
   await reviewer.look(page, `forgotten-${name}-start`);
   await goToPath(page, '/backups');

@@ -26,8 +26,8 @@ beforeAll(async () => {
     await untilStage(nodes, await agreeAll(nodes, { reason: 'routine' }), 'done');
     await checkUp(owner.device);
     const { device, claimId } = await claimAs(federation, owner.identity);
-    pages.owner = await importDeviceState(await Person.with(browser), federation.at(1).url, owner.device);
-    pages.claimant = await importDeviceState(await Person.with(browser), federation.at(1).url, device);
+    pages.owner = await importDeviceState(await Person.with(browser), federation.home, owner.device);
+    pages.claimant = await importDeviceState(await Person.with(browser), federation.home, device);
     await goToPath(pages.owner, '/backups');
     await goToPath(pages.claimant, `/claims/${claimId}`);
   });

@@ -29,7 +29,7 @@ const HOLD = '3 of 3 guardians confirmed that they hold their part';
 async function openBackupsWithCheckUp(instead: ResponseOverride): Promise<void> {
   page = await owner.replace(page);
   await overrideResponseOnce(page, 'checkUp', instead);
-  await page.goto(`${federation.at(1).url}/#/backups`);
+  await page.goto(`${federation.home}/#/backups`);
 }
 
 /** From the start page of a phone on which an earlier check-up has found a change, to her backups. */
@@ -40,7 +40,7 @@ async function followMove(change: { left: number[]; joined: number[] }): Promise
     federations: state.federations.map((each) => ({ ...each, moved })),
   }));
   await page.close();
-  page = await importDeviceState(await Person.with(browser), federation.at(1).url, device);
+  page = await importDeviceState(await Person.with(browser), federation.home, device);
   await page.reload();
   await page.getByRole('link', { name: /^Your guardians have changed/ }).click();
 }
@@ -61,7 +61,7 @@ beforeAll(async () => {
   ]);
   ({ device } = await enrolPerson(federation));
   owner = await Person.with(browser);
-  page = await importDeviceState(owner, federation.at(1).url, device);
+  page = await importDeviceState(owner, federation.home, device);
 });
 afterAll(async () => {
   await browser?.close();

@@ -91,7 +91,7 @@ afterAll(async () => {
 }, 30_000);
 
 let page: Page;
-const url = (): string => federation.at(1).url;
+const url = (): string => federation.home;
 const expectText = (text: string | RegExp): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
 const heading = (name: string): Promise<void> => expect(page.getByRole('heading', { name, exact: true })).toBeVisible();
 const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();

@@ -24,7 +24,7 @@ let owner: Person;
 let page: Page;
 const reviewer = new Reviewer();
 
-const start = (): string => `${federation.at(1).url}/`;
+const start = (): string => `${federation.home}/`;
 const served = async (): Promise<PortalResponse> =>
   (await fetch(`${start()}v1/portal`)).json() as Promise<PortalResponse>;
 const newVersion = () => page.getByRole('status', { name: 'A portal update is available' });
@@ -79,7 +79,7 @@ beforeAll(async () => {
   ]);
   const { device } = await enrolPerson(federation);
   owner = await Person.with(browser);
-  page = await importDeviceState(owner, federation.at(1).url, device);
+  page = await importDeviceState(owner, federation.home, device);
 });
 afterAll(async () => {
   await browser?.close();
@@ -216,7 +216,7 @@ describe('when the portal is installed as an app', () => {
       window.matchMedia = (query) => real(query.includes('standalone') ? 'all' : query);
     });
     // At another guardian: the owner's browser may look for a new worker at any time, and must not find the thief.
-    const app = await person.open(`${federation.at(2).url}/`);
+    const app = await person.open(`${federation.home}/`);
     await app.evaluate(async () => {
       await navigator.serviceWorker.ready;
     });

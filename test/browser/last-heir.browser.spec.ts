@@ -63,7 +63,7 @@ beforeAll(async () => {
   photos = (await leaveItem(device, { ...item, label: 'Photos' })) as BackupId;
   will = (await leaveItem(device, { ...item, label: 'Will', isWill: true })) as BackupId;
   owner = await steps.Person.with(browser);
-  page = await steps.importDeviceState(owner, federation.at(1).url, device);
+  page = await steps.importDeviceState(owner, federation.home, device);
   page.on('dialog', (dialog) => void dialog.accept());
   earlierClaim = await claimAsBen();
 });

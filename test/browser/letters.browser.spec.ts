@@ -106,7 +106,7 @@ beforeAll(async () => {
   });
   kitPath = `/kit/${encodeBase64url(parsePaperCode(federation.plainInvite()).invite.federationId)}`;
   person = await Person.with(browser, { deviceScaleFactor: 2 });
-  page = await importDeviceState(person, federation.at(1).url, device);
+  page = await importDeviceState(person, federation.home, device);
 }, 120_000);
 afterAll(async () => {
   await browser?.close();

@@ -91,7 +91,7 @@ beforeAll(async () => {
   await leave('photos', 'Ben', 60);
   await leave('pension', 'Eva', 90);
   owner = await Person.with(browser);
-  page = await importDeviceState(owner, federation.at(1).url, device);
+  page = await importDeviceState(owner, federation.home, device);
 });
 afterAll(async () => {
   await browser?.close();
@@ -174,7 +174,7 @@ it('asks to renew a will that a recovery brought back after her marriage, before
   ).toMatchObject({ needsRenewal: true });
   const newPhone = await Person.with(browser);
   await time.follow(newPhone);
-  page = await importDeviceState(newPhone, federation.at(1).url, device);
+  page = await importDeviceState(newPhone, federation.home, device);
   await draftReplacement(page, 'Ben Keller', keller('Ida'));
   await expectText('Renew your will first');
   expect(await page.getByRole('button', { name: 'Save changes' }).isDisabled()).toBe(true);
@@ -205,7 +205,7 @@ it('says on both phones’ plans which items a recovery has moved, and which it 
   ] as const) {
     const phone = await Person.with(browser);
     await time.follow(phone);
-    page = await importDeviceState(phone, federation.at(1).url, state);
+    page = await importDeviceState(phone, federation.home, state);
     await goToPath(page, '/inheritance');
     await expectText('Add an heir');
     await expectText(text);

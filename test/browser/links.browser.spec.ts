@@ -86,7 +86,7 @@ describe('when an invite is scanned', () => {
     const page = await signIn(await newPerson(), federation.at(1), '/invites');
     await page.getByRole('button', { name: 'Create invite' }).click();
     invite = await scan(page, 'QR code of the invite');
-    expect(invite).toMatch(new RegExp(`^${federation.at(1).url}/#wk1`));
+    expect(invite).toMatch(new RegExp(`^${federation.home}/#wk1`));
     await reviewer.look(page, 'invite-link');
   });
 
@@ -97,7 +97,7 @@ describe('when an invite is scanned', () => {
   });
 
   it('applies the invite in a tab that already shows the portal', async () => {
-    const page = await (await newPerson()).open(`${federation.at(1).url}/#/backups`);
+    const page = await (await newPerson()).open(`${federation.home}/#/backups`);
     await heading(page, 'My backups');
     await page.evaluate((link) => void (window.location.href = link), invite);
     await heading(page, 'Valley mint');
@@ -105,7 +105,7 @@ describe('when an invite is scanned', () => {
   });
 
   it('reads the invite from the fragment of a link to any host', async () => {
-    const page = await (await newPerson()).open(`${federation.at(1).url}/#/protect`);
+    const page = await (await newPerson()).open(`${federation.home}/#/protect`);
     await field(page).fill(`https://wk1qqqqqqqqqqqqqqqqqqqqqqqqqqqq.example/?a=wk1qqqqqqqq#${codeOf(invite)}`);
     await clickContinue(page);
     await heading(page, 'Valley mint');
@@ -120,7 +120,7 @@ describe("when an owner's kit is scanned", () => {
     await protecting.getByRole('button', { name: 'Protect it now' }).click();
     await continueToKit(protecting);
     kit = await scan(protecting, 'Code that finds your guardians');
-    expect(kit).toMatch(new RegExp(`^${federation.at(1).url}/#wk1`));
+    expect(kit).toMatch(new RegExp(`^${federation.home}/#wk1`));
   });
 
   it("starts a recovery with the enrolled name filled in, and shows the claim's QR code", async () => {
@@ -133,7 +133,7 @@ describe("when an owner's kit is scanned", () => {
     words = await wordsOn(page, 'Verification words');
     await page.getByText('Show QR code').click();
     claim = await scan(page, 'QR code of your claim');
-    expect(claim).toMatch(new RegExp(`^${federation.at(1).url}/#wc1`));
+    expect(claim).toMatch(new RegExp(`^${federation.home}/#wc1`));
     await reviewer.look(page, 'claim-code');
   });
 });
@@ -146,7 +146,7 @@ describe('when a letter or an older code is scanned', () => {
   };
   const letter = (): string => {
     const beneficiary = { surname: 'Eriksson', givenNames: 'Lars' };
-    return `${federation.at(1).url}/#/letter/${encodePaperCode({ kind: 'letter', invite: bare(), owner: IDENTITY, beneficiary })}`;
+    return `${federation.home}/#/letter/${encodePaperCode({ kind: 'letter', invite: bare(), owner: IDENTITY, beneficiary })}`;
   };
   const choose = (name: RegExp): Promise<void> => page.getByRole('link', { name }).click();
 
@@ -161,7 +161,7 @@ describe('when a letter or an older code is scanned', () => {
   });
 
   it('asks which flow is meant if a letter is pasted into a recovery', async () => {
-    await page.goto(`${federation.at(1).url}/#/recover`);
+    await page.goto(`${federation.home}/#/recover`);
     await field(page).fill(letter());
     await clickContinue(page);
     await expect(page.getByText('This code is from a letter to an heir.')).toBeVisible();

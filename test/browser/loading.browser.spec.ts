@@ -48,7 +48,7 @@ beforeAll(async () => {
     }),
   ]);
   await Promise.all([1, 2].map((index) => addOperator(federation.at(index))));
-  portal = federation.at(1).url;
+  portal = federation.home;
   invite = (await federation.createInvite({ uses: 5 })).code;
 });
 afterEach(async () => {

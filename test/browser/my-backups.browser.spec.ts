@@ -41,7 +41,7 @@ beforeAll(async () => {
   ] as const)
     await leaveItem(device, { owner, label, people, remembersName: true });
   person = await steps.Person.with(browser, { viewport: PHONE });
-  page = await steps.importDeviceState(person, federation.at(1).url, device);
+  page = await steps.importDeviceState(person, federation.home, device);
   await page.clock.setFixedTime(Date.now() + 8 * 86_400_000);
   await steps.goToPath(page, '/backups');
 });

@@ -83,7 +83,7 @@ it('tells the heir which name needs proof, and finds the will once guardians con
   await reviewer.look(admin, 'names-vote');
   await approveHeirs(federation, 1, claimId, { dead: MARRIED, heir: HEIR, date: DIED });
 
-  const portal = await importDeviceState(await Person.with(browser), federation.at(1).url, device);
+  const portal = await importDeviceState(await Person.with(browser), federation.home, device);
   await goToPath(portal, `/heirs/${claimId}`);
   await expect(portal.getByRole('heading', { name: 'A name needs proof' })).toBeVisible();
   await expect(text(portal, 'Not searched yet: Ada Maria Sample')).toBeVisible();

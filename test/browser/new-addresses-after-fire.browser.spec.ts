@@ -195,7 +195,7 @@ describe('a kit and a letter from before the fire', () => {
   }, 240_000);
 
   it('are refused on another federation’s page, which offers no other guardians instead', async () => {
-    const page = await (await newPerson()).open(`${strangers.at(1).url}/#${kit}`);
+    const page = await (await newPerson()).open(`${strangers.home}/#${kit}`);
     await expect(page.getByText('This page belongs to other guardians')).toBeVisible();
     expect(await buttonsOf(page)).toEqual(['Use a different code']);
     await reviewer.look(page, 'old-paper-of-others');

@@ -94,7 +94,7 @@ it('lets a guardian vouch without an identity document, and record a corrected d
 
 it('tells her how to repair a seed that was stored with its label', async () => {
   await untilReleasable(claim);
-  const page = await importDeviceState(await Person.with(browser), federation.at(1).url, claim.device);
+  const page = await importDeviceState(await Person.with(browser), federation.home, claim.device);
   await goToPath(page, `/claims/${claim.claimId}`);
   await page.getByLabel('Memorable information', { exact: true }).fill(MEMORABLE);
   await page.keyboard.press('Enter');

@@ -35,7 +35,7 @@ afterAll(async () => {
 
 describe('when one guardian of four is down', () => {
   it('finishes a new backup once its owner agrees to keep her own copy', async () => {
-    page = await (await Person.with(browser)).open(`${federation.at(1).url}/#/protect`);
+    page = await (await Person.with(browser)).open(`${federation.home}/#/protect`);
     await enterInvite(page, federation.plainInvite(), newIdentity());
     await expect(page.getByText('or finish now and keep your own copy')).toBeVisible();
     await typeNote(page, 'a note');
@@ -49,7 +49,7 @@ describe('when one guardian of four is down', () => {
   });
 
   it('advises her, and shows it under Health, until the part has arrived', async () => {
-    await page.goto(`${federation.at(1).url}/#/backups`);
+    await page.goto(`${federation.home}/#/backups`);
     await expect(page.getByText('3 of 4 guardians').first()).toBeVisible();
     await expect(advice()).toBeVisible();
     await reviewer.look(page, 'no-spare-backups');

@@ -95,7 +95,7 @@ it('offers a second guardian one form for both backups, under a new name too, an
 it('renews the newer version only once the claimant says that she made it', async () => {
   await time.pass(8 * 86_400_000);
   const person = await newPerson();
-  page = await importDeviceState(person, federation.at(1).url, claim.device);
+  page = await importDeviceState(person, federation.home, claim.device);
   const open = async (): Promise<void> => {
     await page.getByLabel('Memorable information', { exact: true }).fill(replaced.memorable);
     await page.getByRole('button', { name: 'Open backup' }).click();

@@ -64,7 +64,7 @@ async function newOwner() {
 async function openPortal(device: ClientContext): Promise<void> {
   owner = await steps.Person.with(browser);
   await owner.context.route('**/v1/enrolments/*', (route) => route.abort());
-  page = await steps.importDeviceState(owner, federation.at(1).url, device);
+  page = await steps.importDeviceState(owner, federation.home, device);
 }
 
 const press = (name: string) => page.getByRole('button', { name }).click();

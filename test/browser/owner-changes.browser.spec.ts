@@ -45,7 +45,7 @@ async function openCase(operator: string): Promise<[TestClaim, Page]> {
 }
 
 async function openPortal({ device, claimId }: TestClaim): Promise<Page> {
-  const page = await importDeviceState(await newPerson(), federation.at(1).url, device);
+  const page = await importDeviceState(await newPerson(), federation.home, device);
   await goToPath(page, `/heirs/${claimId}`);
   return page;
 }
@@ -85,9 +85,9 @@ it('shows guardians a pending change, and tells the new beneficiary when to clai
 });
 
 it('shows a deletion to guardians, who can override it, to the owner’s other device, and to the heir', async () => {
-  const owner = await importDeviceState(await newPerson(), federation.at(1).url, estate.device);
+  const owner = await importDeviceState(await newPerson(), federation.home, estate.device);
   await deleteBackup(estate.device, estate.backupId);
-  await owner.goto(federation.at(1).url);
+  await owner.goto(federation.home);
   await expectText(owner, 'received a request to delete it');
   await reviewer.look(owner, 'start-deleted');
   await goToPath(owner, '/backups');

@@ -81,7 +81,7 @@ beforeAll(async () => {
     RunningFederation.found({ inProcess: true, guardians: 3, policies: { trial: true } }),
   ]);
   owner = await Person.with(browser);
-  page = await owner.open(federation.at(1).url);
+  page = await owner.open(federation.home);
 });
 afterAll(async () => {
   await browser?.close();

@@ -67,7 +67,7 @@ afterAll(async () => {
 /** The tab of a new owner of a backup, at home in a browser of her own. */
 async function newOwner(identity = newIdentity()): Promise<Page> {
   const { device } = await enrolPerson(federation, { identity, memorable: MEMORABLE });
-  return importDeviceState(await newPerson(), federation.at(1).url, device);
+  return importDeviceState(await newPerson(), federation.home, device);
 }
 
 async function openBackups(owner: Page): Promise<void> {
@@ -155,7 +155,7 @@ describe('when the owner moves to a new phone', () => {
   it('exports a key file, which the new phone imports only with the right passphrase', async () => {
     const text = await savedBy(resident);
     await look('move-saved');
-    page = await (await newPerson()).open(`${federation.at(2).url}/#/backups`);
+    page = await (await newPerson()).open(`${federation.home}/#/backups`);
     await expectText('No backups at this address');
     await look('backups-none');
     await page.getByRole('link', { name: 'Move your Wardkeep keys' }).click();
@@ -225,7 +225,7 @@ describe('when the browser may erase its storage', () => {
   it('asks an iPhone user to install first, and lets them copy the code or continue anyway', async () => {
     const person = await newPerson({ userAgent, permissions: ['clipboard-read', 'clipboard-write'] });
     const kit = encodePaperCode({ invite: parseInvite(federation.plainInvite()), kind: 'kit', owner: IDENTITY });
-    page = await person.open(`${federation.at(1).url}/#${kit}`);
+    page = await person.open(`${federation.home}/#${kit}`);
     await heading('Add Wardkeep to your Home Screen first');
     await expectText('choose “Recover a backup”');
     await look('install-first');
@@ -240,7 +240,7 @@ describe('when the browser may erase its storage', () => {
       const real = window.matchMedia.bind(window);
       window.matchMedia = (query) => real(query.includes('standalone') ? 'all' : query);
     });
-    page = await installed.open(federation.at(1).url);
+    page = await installed.open(federation.home);
     await heading('What do you want to do?');
     await look('start');
     await page.getByRole('link', { name: /^Recover a backup/ }).click();
@@ -300,14 +300,14 @@ describe('when a code is entered or photographed', () => {
     await page.setViewportSize(SIZES.phone);
     await expectText('genuine copy of this portal');
     const code = await page.locator('.ward-qr').screenshot();
-    page = await (await newPerson()).open(`${federation.at(3).url}/#/recover`);
+    page = await (await newPerson()).open(`${federation.home}/#/recover`);
     await takePicture(code);
     await heading('Recover your own backup');
     await expectText('Valley mint');
   });
 
   it('reports a photo that contains no QR code', async () => {
-    page = await (await newPerson()).open(`${federation.at(3).url}/#/protect`);
+    page = await (await newPerson()).open(`${federation.home}/#/protect`);
     await takePicture(await page.screenshot());
     await expectText('No QR code was found in this photo.');
     await look('picture-without-code');

@@ -73,7 +73,7 @@ describe('when an owner splits the kit', () => {
   });
 
   it('restores the kit on another device from one photographed and one typed sheet', async () => {
-    page = await people[1]!.open(`${federation.at(1).url}/#/recover`);
+    page = await people[1]!.open(`${federation.home}/#/recover`);
     await page.getByRole('link', { name: 'I have a kit split into sheets' }).click();
     await heading('Restore a split kit');
     for (const code of sheets[2]!.codes) await take(code);

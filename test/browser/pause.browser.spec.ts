@@ -76,7 +76,7 @@ it('pauses on a tap in an empty browser, and ends once two guardians reject', as
   await expect(recover(device, { memorable: MEMORABLE })).rejects.toMatchObject({ code: 'NOT_APPROVED' });
   expect((await claimStatus(device)).backups[0]!.releasableAt).toBeGreaterThan(Date.now() + 6.9 * 86_400_000);
 
-  const claimant = await importDeviceState(await Person.with(browser), federation.at(3).url, device);
+  const claimant = await importDeviceState(await Person.with(browser), federation.home, device);
   await goToPath(claimant, `/claims/${claimId}`);
   await expectText(claimant, 'Your claim has been paused');
   await reviewer.look(claimant, 'pause-claimant');
@@ -111,7 +111,7 @@ it('pauses from a link that a messenger has re-encoded', async () => {
 it('pauses in a browser that keeps an offline copy of the portal', async () => {
   const { link } = await falseClaim();
   const owner = await Person.with(browser);
-  const start = await owner.open(federation.at(1).url);
+  const start = await owner.open(federation.home);
   await start.getByText('About this page').click();
   await start.getByRole('button', { name: 'Keep an offline copy' }).click();
   await expectText(start, 'Your offline copy has this checksum');

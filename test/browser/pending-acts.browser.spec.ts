@@ -21,7 +21,7 @@ beforeAll(async () => {
   ]);
   const owner = await enrolPerson(federation, { device: await new steps.BrowserTime(federation).device() });
   ({ backupId } = owner);
-  page = await steps.importDeviceState(await steps.Person.with(browser), federation.at(1).url, owner.device);
+  page = await steps.importDeviceState(await steps.Person.with(browser), federation.home, owner.device);
   await federation.stopAll([3, 4]);
 });
 afterAll(async () => {

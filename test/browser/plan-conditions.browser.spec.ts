@@ -34,7 +34,7 @@ beforeAll(async () => {
     conditions: { together: 2, notBefore: Date.UTC(YEAR, 4, 15, 12) },
   });
   person = await steps.Person.with(browser);
-  page = await steps.importDeviceState(person, federation.at(1).url, device);
+  page = await steps.importDeviceState(person, federation.home, device);
 });
 afterAll(async () => {
   await browser?.close();

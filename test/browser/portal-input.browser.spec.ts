@@ -26,7 +26,7 @@ beforeAll(async () => {
     RunningFederation.found({ inProcess: true, guardians: 3 }),
   ]);
   person = await Person.with(browser);
-  page = await person.open(federation.at(1).url);
+  page = await person.open(federation.home);
 });
 afterAll(async () => {
   await browser?.close();

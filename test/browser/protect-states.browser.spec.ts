@@ -57,7 +57,7 @@ describe('when an owner protects a secret step by step', () => {
 
   it('asks for a new invite when the code does not allow enrolment', async () => {
     owner = await newPerson();
-    page = await owner.open(`${federation.at(1).url}/#/protect`);
+    page = await owner.open(`${federation.home}/#/protect`);
     await page.getByLabel(/^Invite code/).fill(federation.plainInvite());
     await clickContinue(page);
     await heading('You need a new invite');
@@ -119,7 +119,7 @@ describe('when an owner protects a secret step by step', () => {
     await expectText('Sending each guardian a part');
     await look('protecting');
     await waitFor('a guardian to have its part', () => page.getByText('done', { exact: true }).isVisible());
-    await page.goto(`${federation.at(1).url}/#/`);
+    await page.goto(`${federation.home}/#/`);
     page = await owner.reopen(page);
     await expectText('Finish your backup');
     await look('start-cut-off');
@@ -145,7 +145,7 @@ describe('when an owner protects a secret step by step', () => {
 describe('when only the keyboard is used', () => {
   it('protects a note', async () => {
     const { code } = await federation.createInvite({ uses: 2 });
-    page = await (await newPerson()).open(federation.at(1).url);
+    page = await (await newPerson()).open(federation.home);
     await pressOn(page, 'Protect a secret');
     await typeInto(page, 'Invite code', code);
     await pressOn(page, 'Continue');
@@ -187,7 +187,7 @@ describe('when the federation winds down', () => {
 
   it('explains why an enrolment in progress is rejected, and lets the owner discard it', async () => {
     owner = people.at(-1) as Person;
-    await page.goto(`${federation.at(1).url}/#/protect`);
+    await page.goto(`${federation.home}/#/protect`);
     await page.getByRole('button', { name: 'Valley mint' }).click();
     await typeNote(page, 'another note');
     await typeMemorable(page, MEMORABLE);
@@ -209,7 +209,7 @@ describe('when the federation winds down', () => {
   });
 
   it('advises existing owners to move their secrets to other guardians', async () => {
-    await page.goto(`${federation.at(1).url}/#/backups`);
+    await page.goto(`${federation.home}/#/backups`);
     page = await owner.reopen(page);
     await expectText('These guardians are closing down');
     await expectText('Protect your secrets with other guardians before these stop.');
@@ -217,7 +217,7 @@ describe('when the federation winds down', () => {
   });
 
   it('turns away a new owner right after the invite is entered', async () => {
-    page = await (await newPerson()).open(`${federation.at(1).url}/#/protect`);
+    page = await (await newPerson()).open(`${federation.home}/#/protect`);
     await page.getByLabel(/^Invite code/).fill(federation.plainInvite());
     await clickContinue(page);
     await heading('These guardians accept no new backups');
@@ -232,7 +232,7 @@ describe('when the federation winds down', () => {
   });
 
   it('still accepts a recovery claim', async () => {
-    page = await (await newPerson()).open(federation.at(1).url);
+    page = await (await newPerson()).open(federation.home);
     await openClaim(page, federation.at(1).url, { ...IDENTITY, surname: 'Example' });
     await expectText('0 of 2 approvals');
   });

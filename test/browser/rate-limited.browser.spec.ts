@@ -41,7 +41,7 @@ const expectText = (page: Page, text: string | RegExp) => expect(page.getByText(
 it('tells a claimant the wait, and lets her in with an admission code', async () => {
   const invite = federation.plainInvite();
   await claimAs(federation, newIdentity());
-  const page = await (await steps.Person.with(browser)).open(federation.at(1).url);
+  const page = await (await steps.Person.with(browser)).open(federation.home);
   await page.getByRole('link', { name: /^Recover/ }).click();
   await page.getByRole('textbox').fill(invite);
   await steps.clickContinue(page);
@@ -68,7 +68,7 @@ it('tells an owner why her guardians did not check for claims', async () => {
       json: { type: 'about:blank', title: 'Too Many Requests', status: 429, code: 'RATE_LIMITED' },
     }),
   );
-  const page = await steps.importDeviceState(person, federation.at(1).url, device);
+  const page = await steps.importDeviceState(person, federation.home, device);
   await steps.goToPath(page, '/backups');
   await expectText(page, 'You can try again in 10 minutes.');
   await reviewer.look(page, 'check-up-rate-limited');

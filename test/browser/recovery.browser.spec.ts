@@ -51,7 +51,7 @@ describe('when somebody loses a device and recovers on another, all in browsers'
 
   it('protects a note', async () => {
     owner = await newPerson();
-    const phone = await owner.open(federation.at(1).url);
+    const phone = await owner.open(federation.home);
     const { code } = await federation.createInvite();
     await enrolNote(phone, code, { identity: IDENTITY, memorable: MEMORABLE, note: NOTE });
     await continueToKit(phone);
@@ -61,14 +61,14 @@ describe('when somebody loses a device and recovers on another, all in browsers'
 
   it('offers the federation of the guardian that serves the page', async () => {
     claimant = await newPerson();
-    page = await claimant.open(`${federation.at(1).url}/#/recover`);
+    page = await claimant.open(`${federation.home}/#/recover`);
     await page.getByRole('button', { name: `Guardians of ${new URL(federation.at(1).url).host}` }).click();
     await expect(page.getByRole('heading', { name: 'Recover your own backup' })).toBeVisible();
     await expect(page.getByRole('heading', { name: 'Valley mint' })).toBeVisible();
     await typeIdentity(page, IDENTITY);
     expect(await page.getByRole('button', { name: 'Start recovery' }).isDisabled()).toBe(true);
     await expect(page.getByRole('link', { name: 'Claim an inheritance' })).toBeVisible();
-    page = await claimant.replace(page, `${federation.at(1).url}/#/recover`);
+    page = await claimant.replace(page, `${federation.home}/#/recover`);
     await page.getByRole('link', { name: 'Wardkeep' }).click();
   });
 
@@ -82,7 +82,7 @@ describe('when somebody loses a device and recovers on another, all in browsers'
 
   it('resumes the claim from the start page after the tab was closed', async () => {
     const words = await page.getByRole('list', { name: 'Verification words' }).innerText();
-    page = await claimant.replace(page, federation.at(1).url);
+    page = await claimant.replace(page, federation.home);
     await page.getByRole('link', { name: /Continue your recovery/ }).click();
     expect(await page.getByRole('list', { name: 'Verification words' }).innerText()).toBe(words);
   });
@@ -114,7 +114,7 @@ describe('when somebody loses a device and recovers on another, all in browsers'
 
   it('recovers the secret, hides it until asked, and renews the backup', async () => {
     await federation.startAll([3]);
-    page = await claimant.replace(page, federation.at(1).url);
+    page = await claimant.replace(page, federation.home);
     await page.getByRole('link', { name: /Continue your recovery/ }).click();
     await page.getByLabel('Memorable information').fill(`  ${MEMORABLE.toUpperCase()} `);
     await page.getByRole('button', { name: 'Open backup' }).click();
@@ -176,14 +176,14 @@ describe('when somebody loses a device and recovers on another, all in browsers'
   });
 
   it("has erased the claim's keys, and offers the recovery no more", async () => {
-    await page.goto(`${federation.at(1).url}/#/claims/${claimId}`);
+    await page.goto(`${federation.home}/#/claims/${claimId}`);
     await page.waitForURL(/#\/backups$/);
     await goHome(page);
     expect(await page.getByRole('link', { name: /Continue your recovery/ }).count()).toBe(0);
   });
 
   it('tells the old phone that its key was replaced, and to call the guardians if unexpected', async () => {
-    const phone = await owner.open(`${federation.at(1).url}/#/backups`);
+    const phone = await owner.open(`${federation.home}/#/backups`);
     await expect(phone.getByText(/with the approval of 2 guardians/)).toBeVisible();
     await expect(phone.getByText('move your funds to a new wallet and call your guardians now')).toBeVisible();
     expect(await phone.getByText('guardians confirmed').count()).toBe(0);
@@ -192,7 +192,7 @@ describe('when somebody loses a device and recovers on another, all in browsers'
   });
 
   it("explains at another guardian's address why the device shows no backups", async () => {
-    const phone = await owner.open(`${federation.at(2).url}/#/backups`);
+    const phone = await owner.open(`${federation.home}/#/backups`);
     await expect(phone.getByText('No backups at this address')).toBeVisible();
     await expect(phone.getByText(`and this is ${new URL(federation.at(2).url).host}.`)).toBeVisible();
     await phone.close();
@@ -200,11 +200,11 @@ describe('when somebody loses a device and recovers on another, all in browsers'
 
   it('warns of a second claim on the start page, and vetoes it', async () => {
     const thief = await newPerson();
-    const theirs = await thief.open(federation.at(2).url);
+    const theirs = await thief.open(federation.home);
     const second = await openClaim(theirs, federation.at(2).url, IDENTITY);
     await untilKnown(federation, second, [1, 2]);
     await approve(federation, 2, second, IDENTITY);
-    page = await claimant.replace(page, federation.at(1).url);
+    page = await claimant.replace(page, federation.home);
     await page.getByRole('link', { name: /^Someone is trying to recover your backup/ }).click();
     await hold(page.getByRole('alert', { name: 'Someone is claiming to be you' }), 'Stop this claim');
     await expect(page.getByText('Claim stopped')).toBeVisible();

@@ -31,7 +31,7 @@ afterAll(async () => {
 
 it('tells an owner whether she remembers, and offers a renewal', async () => {
   const owner = await Person.with(browser);
-  const page = await owner.open(federation.at(1).url);
+  const page = await owner.open(federation.home);
   await enrolNote(page, (await federation.createInvite()).code, { identity, memorable, note: 'under the oak' });
   const reviewer = new Reviewer();
   const review = async (name: string, text: string): Promise<void> => {

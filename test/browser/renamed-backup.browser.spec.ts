@@ -57,7 +57,7 @@ afterAll(async () => {
 
 it('keeps the claim, still counts the backup, and tells her to call a guardian', async () => {
   expect((await claimStatus(claim.device)).progress).toMatchObject({ restored: 1, total: 2, isLockedOut: false });
-  const page = await importDeviceState(await Person.with(browser), federation.at(1).url, claim.device);
+  const page = await importDeviceState(await Person.with(browser), federation.home, claim.device);
   await goToPath(page, `/claims/${claim.claimId}`);
   await expect(page.getByText('A backup was moved to another name')).toBeVisible();
   await reviewer.look(page, 'claim-renamed');

@@ -71,7 +71,7 @@ beforeAll(async () => {
     launchChromium(),
     RunningFederation.found({ inProcess: true, guardians: 3 }),
   ]);
-  page = await (await Person.with(browser)).open(federation.at(1).url);
+  page = await (await Person.with(browser)).open(federation.home);
   page.on('request', (request) => {
     if (request.url().endsWith(PUBLIC_API.ticketRehearsal.path)) rehearsals.add(request.postDataJSON().request);
   });

@@ -43,7 +43,7 @@ afterAll(async () => {
 async function open(device: client.ClientContext, path: string): Promise<Page> {
   const person = await Person.with(browser);
   await time.follow(person);
-  const page = await importDeviceState(person, federation.at(1).url, device);
+  const page = await importDeviceState(person, federation.home, device);
   await goToPath(page, path);
   return page;
 }
@@ -125,7 +125,7 @@ it('takes over the items of a key file whose key is reported, and the one that t
 
   const person = await Person.with(browser);
   await time.follow(person);
-  let page = await importDeviceState(person, federation.at(1).url, laptop);
+  let page = await importDeviceState(person, federation.home, laptop);
   await goToPath(page, `/claims/${claim.claimId}`);
   await openBackups(page, memorable);
   await expect(page.getByText('2 of 3 restored')).toBeVisible();

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { ROOT, run } from '#scripts/processes.mjs';
-import { holdCeremony, RunningFederation, World } from '../e2e/harness/index.js';
+import { agreeOnHome, holdCeremony, RunningFederation, World } from '../e2e/harness/index.js';
 import { OWNER, SEEDS } from '../playground/sample-people.js';
 import { launchChromium } from './harness/chromium.js';
 import { clickContinue, passWelcome, typeIdentity, typeMemorable } from './harness/portal-steps.js';
@@ -37,7 +37,9 @@ async function foundFederation(world: World): Promise<RunningFederation> {
   const nodes = await Promise.all(GUARDIANS.map((name) => world.makeNode({ name })));
   await Promise.all(nodes.map((node) => node.start()));
   const policies = { openEnrolment: true, recoveryDelaySeconds: 7 * 86_400 };
-  return new RunningFederation(world, nodes, await holdCeremony(nodes, { policies }));
+  const [proposal, home] = [await holdCeremony(nodes, { policies }), await world.serveApp()];
+  await agreeOnHome(nodes, home);
+  return new RunningFederation(world, nodes, proposal, home);
 }
 
 /** Takes the wanted pictures of a page. `settle` runs before each, once the window has its size. */
@@ -50,11 +52,11 @@ async function photographEnrolment(
   photograph: Photograph,
 ): Promise<void> {
   const newcomer = await Person.with(browser);
-  const start = await newcomer.open(federation.at(1).url);
+  const start = await newcomer.open(federation.home);
   await start.getByRole('link', { name: /^Recover a backup/ }).waitFor();
   await photograph(start, 'portal-new-device', () => finishAnimations(start));
   await start.close();
-  const page = await newcomer.open(`${federation.at(1).url}/#${(await federation.createInvite()).code}`);
+  const page = await newcomer.open(`${federation.home}/#${(await federation.createInvite()).code}`);
   const showTop = async (): Promise<void> => {
     await page.getByRole('heading', { level: 1 }).click();
     await page.evaluate(() => window.scrollTo(0, 0));

@@ -98,7 +98,7 @@ beforeAll(async () => {
   ]);
   const { device } = await enrolPerson(federation, { remembersName: true });
   fingerprint = fingerprintOf((await openFederation(device)).config.id).join(' ');
-  page = await importDeviceState(await Person.with(browser), federation.at(1).url, device);
+  page = await importDeviceState(await Person.with(browser), federation.home, device);
   page.on('request', (request) => requested.push(request.url()));
 }, 120_000);
 afterAll(async () => {

@@ -144,7 +144,7 @@ describe("when guardians view and change the federation's settings", () => {
     await expect(section(page, 'Other guardians').getByText('+41 44 000 00 00, ask for Nora')).toBeVisible();
     const owner = await Person.with(browser);
     people.push(owner);
-    const portal = await owner.open(`${federation.at(1).url}/#/`);
+    const portal = await owner.open(`${federation.home}/#/`);
     await portal.getByRole('link', { name: /^Recover a backup/ }).click();
     await portal.getByRole('textbox').fill((await federation.createInvite()).code);
     await clickContinue(portal);

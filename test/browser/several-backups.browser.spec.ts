@@ -57,7 +57,7 @@ async function newPhone(identity: IdentityInput) {
   await untilApproved(federation, claim, [1, 2, 3], 2);
   const owner = await Person.with(browser);
   await time.follow(owner);
-  const page = await importDeviceState(owner, federation.at(1).url, claim.device);
+  const page = await importDeviceState(owner, federation.home, claim.device);
   await continueRecovery(page);
   return { owner, page, claimId: claim.claimId };
 }

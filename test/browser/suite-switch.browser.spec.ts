@@ -47,7 +47,7 @@ beforeAll(async () => {
     RunningFederation.found({ inProcess: true, guardians: 3 }),
   ]);
   await Promise.all([1, 2].map((index) => addOperator(federation.at(index))));
-  owner = await (await Person.with(browser)).open(federation.at(1).url);
+  owner = await (await Person.with(browser)).open(federation.home);
   await enrolNote(owner, (await federation.createInvite()).code, { identity, memorable, note });
   await enrolPerson(federation);
   await goToPath(owner, '/');
@@ -122,7 +122,7 @@ it('renews one item without asking for the name, and still says that earlier cop
 it('recovers the items of both suites', async () => {
   const claim = await claimAs(federation, identity, { approvedBy: [1, 2] });
   await untilApproved(federation, claim, [1, 2, 3], 2);
-  const page = await importDeviceState(await Person.with(browser), federation.at(1).url, claim.device);
+  const page = await importDeviceState(await Person.with(browser), federation.home, claim.device);
   await page.getByRole('link', { name: /Continue your recovery/ }).click();
   await openBackups(page, memorable);
   await expectText(page, '2 of 2 restored');
@@ -133,7 +133,7 @@ it('recovers the items of both suites', async () => {
 
 it('tells a second device that its version was replaced', async () => {
   const { device, ...person } = await enrolPerson(federation);
-  const page = await importDeviceState(await Person.with(browser), federation.at(1).url, device);
+  const page = await importDeviceState(await Person.with(browser), federation.home, device);
   await commitRenewal(device, {
     ...person,
     secrets: [{ label: 'note', kind: 'note', bytes: SecretBytes.from(utf8(note)) }],

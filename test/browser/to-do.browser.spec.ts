@@ -49,7 +49,7 @@ afterAll(async () => {
 
 it('leads from new memorable information for one backup to the other', async () => {
   const [{ device, backupId }] = await enrolTwo();
-  page = await importDeviceState(await Person.with(browser), federation.at(1).url, device);
+  page = await importDeviceState(await Person.with(browser), federation.home, device);
   const renew = async (label: string): Promise<void> => {
     await page.getByRole('radio', { name: 'Note' }).waitFor();
     await typeNote(page, label);
@@ -77,7 +77,7 @@ it('gives her items one address, after a change that reached only one', async ()
   const [first, { device, backupId }] = await enrolTwo();
   await changeOwnerContact(device, { backupId: first.backupId, mail: 'old@example.org' });
   await changeOwnerContact(device, { backupId, mail: 'new@example.org' });
-  page = await importDeviceState(await Person.with(browser), federation.at(1).url, device);
+  page = await importDeviceState(await Person.with(browser), federation.home, device);
   await follow(/Finish your change/);
   await follow('Use one address for all');
   await expect(page.getByLabel('Use it for my other items too')).toBeVisible();
@@ -97,7 +97,7 @@ it('calls a recovery complete although she has a deleted backup', async () => {
   const claim = await claimAs(federation, kept.identity, { approvedBy: [1, 2] });
   await untilApproved(federation, claim, [1, 2, 3], 2);
   await finishRecovery(claim.device, await recover(claim.device, { memorable: kept.memorable, backup: kept.backupId }));
-  page = await importDeviceState(await Person.with(browser), federation.at(1).url, claim.device);
+  page = await importDeviceState(await Person.with(browser), federation.home, claim.device);
   await expectText('Your recovery is complete');
   expect(await page.getByText('Continue your recovery').count()).toBe(0);
   await follow(/Your recovery is complete/);

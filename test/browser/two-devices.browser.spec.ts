@@ -49,7 +49,7 @@ async function newDevice(fragment = '', host = federation): Promise<void> {
   await person?.context.close();
   person = await steps.Person.with(browser);
   await person.context.clock.install();
-  page = await person.open(`${host.at(1).url}/${fragment}`);
+  page = await person.open(`${host.home}/${fragment}`);
 }
 
 /** Waits for a screen, which must be free of jargon. Only words that must be compared keep their caption. */

@@ -68,7 +68,7 @@ async function newOwner(labels = ['savings', 'spending', 'passwords']) {
     expect(inbox.warningsFrom(node, mail)).toHaveLength(before + 1);
     return inbox.warningsFrom(node, mail).at(-1)!;
   };
-  return { identity, owner, warningFrom, page: await importDeviceState(owner, federation.at(1).url, device) };
+  return { identity, owner, warningFrom, page: await importDeviceState(owner, federation.home, device) };
 }
 
 describe('when an owner has her backups at the address of guardian 1', () => {
@@ -85,13 +85,13 @@ describe('when an owner has her backups at the address of guardian 1', () => {
     await untilReleasable(claim);
     await recover(claim.device, { memorable: MEMORABLE });
     // Without the new key in this browser, the recovery may have been a thief's.
-    const robbed = await owner.open(`${federation.at(2).url}/#/backups`);
+    const robbed = await owner.open(`${federation.home}/#/backups`);
     await robbed.getByRole('button', { name: 'Find my Wardkeep keys' }).click();
-    await robbed.waitForURL(`${federation.at(1).url}/#/backups?not-found`);
+    await robbed.waitForURL(`${federation.home}/#/backups?not-found`);
     await expect(robbed.getByText('move your funds to a new wallet and call your guardians now')).toBeVisible();
-    await importDeviceState(owner, federation.at(3).url, claim.device);
+    await importDeviceState(owner, federation.home, claim.device);
     const warning = await warningFrom(federation.at(1));
-    const passing = await owner.open(`${federation.at(1).url}/#/backups?tried=${federation.at(2).url}`);
+    const passing = await owner.open(`${federation.home}/#/backups?tried=${federation.at(2).url}`);
     await expect(passing.getByRole('button', { name: 'Stop this claim' })).toBeVisible();
     const page = await vetoFromMail(owner, warning);
     for (const each of [passing, page]) expect(new URL(each.url()).origin).toBe(federation.at(3).url);
@@ -134,7 +134,7 @@ describe('when an owner has her backups at the address of guardian 1', () => {
 describe('when a guardian is down', () => {
   it('ends a search without keys where it began, and says what to do', async () => {
     await federation.stopAll([3]);
-    const page = await (await Person.with(browser)).open(`${federation.at(1).url}/#/backups`);
+    const page = await (await Person.with(browser)).open(`${federation.home}/#/backups`);
     await page.getByRole('button', { name: 'Find my Wardkeep keys' }).click();
     await expect(page.getByText('No keys on the other pages that respond')).toBeVisible();
     expect(new URL(page.url()).origin).toBe(federation.at(1).url);
@@ -148,7 +148,7 @@ describe('when a guardian is down', () => {
     async (when) => {
       await federation.stopAll([3]);
       const owner = await Person.with(browser);
-      const page = await owner.open(`${federation.at(1).url}/#/protect`);
+      const page = await owner.open(`${federation.home}/#/protect`);
       await enterInvite(page, federation.plainInvite(), newIdentity());
       await expect(page.getByText('Not responding: Guardian 3')).toBeVisible();
       const leaves = when === 'the next visit';
@@ -159,7 +159,7 @@ describe('when a guardian is down', () => {
       await page.getByText('it finishes by itself').waitFor();
       if (leaves) await look(page, 'waiting').then(() => page.close());
       await federation.startAll([3]);
-      const last = leaves ? await owner.open(federation.at(1).url) : page;
+      const last = leaves ? await owner.open(federation.home) : page;
       await expect(last.getByText(leaves ? 'is protected now' : 'Your backup is protected').first()).toBeVisible();
       if (leaves) await look(last, 'finished');
       await owner.context.close();

@@ -38,7 +38,7 @@ beforeAll(async () => {
     RunningFederation.found({ inProcess: true, guardians: 3 }),
     MailInbox.start(),
   ]);
-  page = await (await Person.with(browser)).open(federation.at(1).url);
+  page = await (await Person.with(browser)).open(federation.home);
 });
 afterAll(async () => {
   await browser?.close();
@@ -61,7 +61,7 @@ describe('when an owner types an e-mail address while protecting a secret', () =
     await page.getByRole('heading', { name: 'Your backup is protected' }).waitFor({ timeout: 60_000 });
     await expectText('You may get no email if someone asks for your backup.');
     await reviewer.look(page, 'warnings-no-sender');
-    await page.goto(`${federation.at(1).url}/#/`);
+    await page.goto(`${federation.home}/#/`);
     await expectText('has no claims to warn you about');
     await expectText('You may not be warned of a claim');
     await follow(/My backups/);
@@ -120,7 +120,7 @@ describe('when an owner types an e-mail address while protecting a secret', () =
   });
 
   it('leads from an enrolment to the confirmation of the address', async () => {
-    page = await (await Person.with(browser)).open(federation.at(1).url);
+    page = await (await Person.with(browser)).open(federation.home);
     await follow(/Protect a secret/);
     await enterInvite(page, federation.plainInvite(), newIdentity());
     await typeNote(page, 'another note');

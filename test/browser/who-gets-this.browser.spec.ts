@@ -56,7 +56,7 @@ beforeAll(async () => {
   ]);
   time = new steps.BrowserTime(federation);
   owner = await steps.Person.with(browser);
-  page = await owner.open(federation.at(1).url);
+  page = await owner.open(federation.home);
 });
 afterAll(async () => {
   await browser?.close();
@@ -100,7 +100,7 @@ it('finishes after a lost signal and a closed tab with nothing typed again, and 
   await expect(page.getByRole('button', { name: 'Finish now' })).toBeVisible();
   page = await owner.replace(page);
   await owner.context.unroute(stage);
-  await page.goto(`${federation.at(1).url}/#/backups`);
+  await page.goto(`${federation.home}/#/backups`);
   await page.getByRole('link', { name: /is protected now/ }).click();
   for (const name of ['Ben', 'Eva'])
     await expect(page.getByRole('article').getByText(`For ${name} Keller`)).toBeVisible();

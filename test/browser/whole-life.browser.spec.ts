@@ -99,7 +99,7 @@ afterAll(async () => {
 }, 30_000);
 
 it('leaves a seed and a will to her son', async () => {
-  await newPhone(federation.at(1).url);
+  await newPhone(federation.home);
   await follow(/^Plan your inheritance/);
   await steps.typeIdentity(page, BEN);
   await steps.clickContinue(page);
@@ -146,7 +146,7 @@ it('replaces her brother with her second child', async () => {
 
 it('marries, loses her phone, and recovers both seeds with one claim and her new passport', async () => {
   lostPhone = phone;
-  await newPhone(federation.at(2).url);
+  await newPhone(federation.home);
   const claimId = await steps.openClaim(page, federation.plainInvite(), ANNA);
   await untilKnown(federation, claimId, [1, 2]);
   const formerName = { identity: ANNA, proof: 'marriage-certificate' };
@@ -177,7 +177,7 @@ it('gets the will after its waiting period, which locks the lost phone out', asy
     ['Wallet seed', 'Will'],
     ['Wallet seed 2'],
   ]);
-  const found = await lostPhone.open(`${federation.at(1).url}/#/backups`);
+  const found = await lostPhone.open(`${federation.home}/#/backups`);
   await expect(found.getByText('Taken over by another device').nth(2)).toBeVisible();
   await reviewer.look(found, 'life-lost-phone');
   expect(await found.getByRole('link', { name: 'Delete backup' }).count()).toBe(0);
@@ -265,7 +265,7 @@ it.each([
   ['Eva', EVA, [PENSION]],
 ])('gives %s exactly what she left, after her death', async (name, heir, secrets) => {
   await time.pass(200 * DAY);
-  await newPhone(`${federation.at(3).url}/#/letter/${letters[name]}`);
+  await newPhone(`${federation.home}/#/letter/${letters[name]}`);
   await heading('Check the guardians');
   await page.getByRole('checkbox').check();
   await steps.clickContinue(page);

@@ -39,7 +39,7 @@ async function openPhone(device: ClientContext): Promise<void> {
   await page?.close();
   const person = await steps.Person.with(browser, { viewport: PHONE });
   people.push(person);
-  page = await steps.importDeviceState(person, federation.at(1).url, device);
+  page = await steps.importDeviceState(person, federation.home, device);
 }
 
 async function visit(path: string, language: string): Promise<void> {

@@ -28,7 +28,7 @@ describe('when the clock of a phone is a day behind', () => {
     await time.pass(DAY);
     await untilApproved(federation, await claimAs(federation, identity, { approvedBy: [1, 2] }), [1, 2, 3], 2);
     const owner = await Person.with(browser);
-    const page = await importDeviceState(owner, federation.at(1).url, device);
+    const page = await importDeviceState(owner, federation.home, device);
     await goToPath(page, '/backups');
     expect(await page.getByRole('timer').innerText()).toMatch(/^0[01]:/);
     await hold(page, 'Stop this claim');
@@ -39,7 +39,7 @@ describe('when the clock of a phone is a day behind', () => {
   it('lets a claimant open a claim, counts down her real wait, and opens the backup', async () => {
     const { identity, memorable } = await enrolPerson(federation);
     const claimant = await Person.with(browser);
-    const page = await claimant.open(federation.at(1).url);
+    const page = await claimant.open(federation.home);
     const claimId = await openClaim(page, federation.at(1).url, identity);
     await approveOn(federation.nodes, { claimId }, identity);
     expect(await page.getByRole('timer').innerText()).toMatch(/^0[01]:/);

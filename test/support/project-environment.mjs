@@ -37,17 +37,15 @@ const SET_UPS = {
   e2e() {
     // Nodes, commands and the test itself derive lookup ids from an identity, so all of them need the same Argon2id.
     preload(urlOf('support/argon2-light.mjs'));
-    // Every node downloads each peer's portal to compare it with its own. The harness gives its nodes one of a single page.
-    process.env['WARDKEEP_TEST_PORTAL'] = join(ROOT, 'test/e2e/harness/small-portal');
+    // No browser opens the home, so one page is enough.
+    process.env['WARDKEEP_TEST_APP'] = join(ROOT, 'test/e2e/harness/small-portal');
   },
-  /** Gives guardians and their portal the cheap Argon2id that the tests have. `useRealArgon2` undoes this for one file. */
+  /** Gives guardians and the app the cheap Argon2id that the tests have. `useRealArgon2` undoes this for one file. */
   browser(scratch) {
-    const portal = join(scratch, 'light-portal');
-    copyLightPortal(portal);
-    process.env['WARDKEEP_PORTAL_APP'] = portal;
-    const guardian = urlOf('browser/harness/light-guardian.mjs');
-    guardian.searchParams.set('portal', portal);
-    preload(guardian);
+    const app = join(scratch, 'light-portal');
+    copyLightPortal(app);
+    process.env['WARDKEEP_TEST_APP'] = app;
+    preload(urlOf('support/argon2-light.mjs'));
   },
 };
 

@@ -21,7 +21,7 @@ export const STATEMENTS: Record<string, Readonly<Record<string, Coverage>>> = {
     'a guardian restores an old share file',
   ]),
   ...alike(
-    ['url-announcement', 'currency', 'invite', 'invite-revocation', 'winding-down', 'federation-terms'],
+    ['url-announcement', 'currency', 'invite', 'invite-revocation', 'winding-down', 'federation-terms', 'app-home'],
     'guardians',
     OF_MEMBERSHIP,
   ),

@@ -9,6 +9,7 @@ import { CasesModule } from './modules/cases/cases.module.js';
 import { ClaimsModule } from './modules/claims/claims.module.js';
 import { EventsModule } from './modules/events/events.module.js';
 import { FederationModule } from './modules/federation/federation.module.js';
+import { AppHomeModule } from './modules/federation/app-home/app-home.module.js';
 import { InvitesModule } from './modules/federation/invites/invites.module.js';
 import { PortalModule } from './modules/federation/portal/portal.module.js';
 import { WindingDownModule } from './modules/federation/winding-down/winding-down.module.js';
@@ -50,6 +51,7 @@ export class AppModule {
         LogModule,
         MembershipModule,
         WindingDownModule,
+        AppHomeModule,
         PeersModule,
         FederationModule,
         ReplicationModule,

@@ -1,5 +1,6 @@
 /** What a node and its operators' tools share. It exports whole files, so a new name needs no entry here. */
 export * from './api/after-restore.js';
+export * from './api/app-home.js';
 export * from './api/case-actions.js';
 export * from './api/case-backup.js';
 export * from './api/case-lookup.js';

@@ -195,6 +195,7 @@ export * from './membership/terms.js';
 export * from './membership/verified-facts.js';
 export * from './membership/verify-membership.js';
 export * from './membership/version-floor.js';
+export * from './membership/app-home.js';
 export * from './membership/winding-down.js';
 export * from './recovery/override-scope.js';
 export * from './recovery/paper-kit/paper-kit.js';

@@ -159,6 +159,12 @@ export function sampleStatements(
     }),
     'invite-revocation': signAsGuardian(federation, one, 'invite-revocation', { inviteId }),
     'winding-down': signAsGuardian(federation, one, 'winding-down', { configId: config.id }),
+    'app-home': signAsGuardian(federation, one, 'app-home', {
+      configId: config.id,
+      number: 1,
+      url: 'https://app.example',
+      holder: 'Valley Software Cooperative',
+    }),
     'federation-terms': signAsGuardian(federation, one, 'federation-terms', {
       configId: config.id,
       number: 1,

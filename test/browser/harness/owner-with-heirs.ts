@@ -21,5 +21,5 @@ export async function ownerWithHeirs(
   const inheritance = { phrase: EXECUTOR_PHRASE, policy: { ...DEFAULT_INHERITANCE, waitingSeconds: 0 } };
   await enrol(device, { identity, memorable: 'the blue boat at Arosa', secrets, inheritance });
   const owner = await Person.with(browser);
-  return { owner, page: await importDeviceState(owner, federation.at(1).url, device) };
+  return { owner, page: await importDeviceState(owner, federation.home, device) };
 }

@@ -106,3 +106,14 @@ export async function holdCeremony(nodes: readonly GuardianNode[], plan: Foundin
   await Promise.all(nodes.map((node) => node.untilReady()));
   return proposal;
 }
+
+/** Lets every guardian sign a home, and waits until all know that it is in force. */
+export async function agreeOnHome(nodes: readonly GuardianNode[], url: string): Promise<void> {
+  const sign = async (node: GuardianNode): Promise<boolean> =>
+    (await node.post('/admin/v1/federation/home', { url, holder: 'Valley Software' })).inForce?.url === url;
+  const isKnown = async (node: GuardianNode): Promise<boolean> =>
+    (await (await fetch(`http://127.0.0.1:${String(node.plan.publicPort)}/v1/federation`)).text()).includes(url);
+  await Promise.all(nodes.map(sign));
+  const plain = nodes.filter(({ plan }) => plan.tls === undefined);
+  await Promise.all(plain.map((node) => waitFor(`${node.name} to know the home`, () => isKnown(node))));
+}

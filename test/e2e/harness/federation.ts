@@ -10,7 +10,7 @@ import { decodeBase64url } from '@wardkeep/crypto/internal';
 import { encodeInvite } from '@wardkeep/protocol/internal';
 import { CorruptGuardian } from '../../faults/corrupt-guardian.js';
 import type { LyingProxy } from '../../faults/lying-proxy.js';
-import { holdCeremony, type FoundingPlan, type ShownProposal } from './ceremony.js';
+import { agreeOnHome, holdCeremony, type FoundingPlan, type ShownProposal } from './ceremony.js';
 import type { GuardianNode } from './guardian-node.js';
 import { World, type NodeChoices } from './world.js';
 
@@ -45,6 +45,8 @@ export class RunningFederation {
     /** In the order of their indexes. */
     readonly nodes: readonly GuardianNode[],
     readonly proposal: ShownProposal,
+    /** The address of the app, without a final slash. */
+    readonly home: string,
   ) {}
 
   /**
@@ -91,7 +93,10 @@ export class RunningFederation {
       await Promise.all(nodes.map((node) => node.start()));
       const policies = { openEnrolment: true, ...founding.policies };
       const proposal = await holdCeremony(nodes, { ...founding, policies });
-      return new RunningFederation(world, nodes, proposal);
+      const home = await world.serveApp();
+      // Another program may be a release that knows no home.
+      if (program === undefined) await agreeOnHome(nodes, home);
+      return new RunningFederation(world, nodes, proposal, home);
     } catch (error) {
       const logs = world.readLogs().split('\n').slice(-40).join('\n');
       await world.close();

@@ -3,8 +3,10 @@ import { startPostgres, type PostgresServer } from '@wardkeep/testing/postgres';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { readPortal } from '../../../apps/cli/src/portal/portal-folder.js';
+import { type ServedPortal, servePortal } from '../../../apps/cli/src/portal/serve-portal.js';
 import { LyingProxy } from '../../faults/lying-proxy.js';
-import { isAlive } from '#scripts/processes.mjs';
+import { isAlive, ROOT } from '#scripts/processes.mjs';
 import { GuardianNode, type NodePlan } from './guardian-node.js';
 import { NodeTemplates } from './node-templates.js';
 
@@ -32,6 +34,7 @@ export class World {
   readonly proxies = new Map<GuardianNode, LyingProxy>();
   readonly #templates = new NodeTemplates();
   #postgres: Promise<PostgresServer> | null = null;
+  readonly #homes: ServedPortal[] = [];
   #made = 0;
 
   /** @param defaults - choices for all of its nodes */
@@ -88,6 +91,17 @@ export class World {
     return twin;
   }
 
+  /**
+   * Publishes the app on an origin of its own.
+   *
+   * @returns its address, without a final slash
+   */
+  async serveApp(folder = process.env.WARDKEEP_TEST_APP ?? join(ROOT, 'apps/portal/dist')): Promise<string> {
+    const home = await servePortal(await readPortal(folder), await findFreePort());
+    this.#homes.push(home);
+    return home.url.slice(0, -1);
+  }
+
   /** The proxy that stands before a node. */
   proxyOf(node: GuardianNode): LyingProxy {
     const proxy = this.proxies.get(node);
@@ -122,7 +136,7 @@ export class World {
   async close(): Promise<void> {
     try {
       await Promise.all(this.nodes.map((node) => (node.plan.inProcess === true ? node.stop() : node.kill9())));
-      await Promise.all([...this.proxies.values()].map((proxy) => proxy.close()));
+      await Promise.all([...this.proxies.values(), ...this.#homes].map((server) => server.close()));
       if (this.#postgres !== null) await (await this.#postgres).stop();
     } finally {
       this.#templates.release();

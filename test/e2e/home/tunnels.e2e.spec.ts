@@ -42,6 +42,7 @@ describeWithNetwork(PROGRAMS, 'when three guardians at home are reachable only t
       network.world,
       nodes,
       await holdCeremony(nodes, { policies: { openEnrolment: true } }),
+      await network.world.serveApp(),
     );
     while (people.length < 3) people.push(await enrolPerson(federation, { device: await device() }));
   }, LIMIT_MS);

@@ -35,7 +35,12 @@ describeWithNetwork(
         hosts.push(host);
         nodes.push(node);
       }
-      federation = new RunningFederation(network.world, nodes, await holdCeremony(nodes, {}));
+      federation = new RunningFederation(
+        network.world,
+        nodes,
+        await holdCeremony(nodes, {}),
+        await network.world.serveApp(),
+      );
       for (const [at, host] of hosts.entries()) {
         appendFileSync(join(network.world.folder, 'hosts'), `2001:db8::${at + 1} ${host.name}\n`);
         host.run(...SLOW_HANDSHAKES.split(' '));

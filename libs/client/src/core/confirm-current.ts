@@ -52,13 +52,14 @@ export async function confirmCurrent(
     const windingDown = [...collectWindingDown(knowledge.declared, knowledge.membership).values()].map(
       ({ text }) => text,
     );
-    return federationOf(context, knowledge.membership, known, windingDown);
+    return federationOf(context, knowledge.membership, known, { windingDown, homeVotes: [...knowledge.homeVotes] });
   }
 }
 
-/** Accumulates the memberships, announcements and wind-down declarations that guardians return. */
+/** Accumulates the memberships, announcements, wind-down declarations and votes for a home that guardians return. */
 class FederationKnowledge {
   readonly declared = new Set<string>();
+  readonly homeVotes = new Set<string>();
   #learned = false;
 
   constructor(
@@ -74,7 +75,7 @@ class FederationKnowledge {
   }
 
   /** Ignores anything that fails verification. */
-  async merge({ membership, announcements, windingDown = [] }: FederationResponse): Promise<void> {
+  async merge({ membership, announcements, windingDown = [], home = [] }: FederationResponse): Promise<void> {
     try {
       const reported = await verifiedMembershipInSteps(membership, this.membership.federationId);
       const joined = mergeMemberships(this.membership, reported);
@@ -87,6 +88,7 @@ class FederationKnowledge {
       if (learnAnnouncements(this.known, announcements, this.membership)) this.#learned = true;
     });
     for (const text of windingDown) this.declared.add(text);
+    for (const text of home) this.homeVotes.add(text);
   }
 }
 

@@ -32,6 +32,8 @@ export interface JoinedFederation {
   readonly former: readonly GuardianApi[];
   /** The guardians' wind-down declarations. */
   readonly windingDown: readonly string[];
+  /** Unverified votes for the app's home. */
+  readonly homeVotes: readonly string[];
 }
 
 /** The API clients for the given indexes, in that order. Unknown indexes are skipped. */
@@ -43,13 +45,12 @@ export function guardiansOf(federation: JoinedFederation, indexes: Iterable<numb
  * Builds the API clients for a verified membership.
  *
  * @param announcements - verified announcements by signing key; later requests add newer ones in place
- * @param windingDown - verified wind-down declarations
  */
 export function federationOf(
   context: Pick<ClientContext, 'transport'> & Partial<Pick<ClientContext, 'rng'>>,
   membership: Membership,
   announcements: Map<string, UrlAnnouncement>,
-  windingDown: readonly string[] = [],
+  { windingDown = [], homeVotes = [] }: Partial<Pick<JoinedFederation, 'windingDown' | 'homeVotes'>> = {},
 ): JoinedFederation {
   const config = membership.current;
   const known = guardianUrlsOf(membership, announcements);
@@ -64,6 +65,7 @@ export function federationOf(
     guardians: call(config.guardians.map(({ index }) => index)),
     former: call([...known.keys()].filter((index) => !hasGuardian(config, index))),
     windingDown,
+    homeVotes,
   };
 }
 
@@ -94,7 +96,10 @@ export async function openFederation(context: ClientContext, federationId?: Fede
   const membership = await verifiedMembershipInSteps(stored.membership, stored.federationId);
   const known = new Map<string, UrlAnnouncement>();
   await inSteps(() => learnAnnouncements(known, stored.announcements, membership));
-  return federationOf(context, membership, known, stored.windingDown);
+  return federationOf(context, membership, known, {
+    windingDown: stored.windingDown ?? [],
+    homeVotes: stored.home ?? [],
+  });
 }
 
 /** @throws FederationSplitError if the device has recorded two conflicting memberships */

@@ -1,7 +1,10 @@
 /** Updates the stored membership and addresses of a federation. */
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import {
+  collectHomeVotes,
   collectWindingDown,
+  findHome,
+  type Membership,
   toMembershipRecord,
   type FederationId,
   type UrlAnnouncement,
@@ -82,10 +85,10 @@ export async function recordingSplits<T>(context: ClientContext, work: () => Pro
 /** The stored fields of a freshly confirmed federation. */
 export function stateOf(
   context: Pick<ClientContext, 'clock' | 'store'>,
-  { membership, windingDown }: JoinedFederation,
+  { membership, windingDown, homeVotes }: JoinedFederation,
   known: ReadonlyMap<string, UrlAnnouncement>,
-  before: Pick<FederationState, 'windingDown' | 'highestEpoch'> | undefined,
-): Pick<FederationState, 'membership' | 'announcements' | 'highestEpoch' | 'checkedAt' | 'windingDown'> {
+  before: Pick<FederationState, 'windingDown' | 'highestEpoch' | keyof StoredHome> | undefined,
+): Pick<FederationState, 'membership' | 'announcements' | 'highestEpoch' | 'checkedAt' | 'windingDown'> & StoredHome {
   // Wind-down declarations are irrevocable, so known ones are kept.
   const declared = collectWindingDown([...(before?.windingDown ?? []), ...windingDown], membership);
   return {
@@ -95,7 +98,21 @@ export function stateOf(
     // The correction of a wrong clock is not stored, so the next enrolment must ask again.
     checkedAt: context.clock.now() - (clockCorrection(context, membership) === 0 ? 0 : CURRENT_FOR_MS),
     ...(declared.size === 0 ? {} : { windingDown: [...declared.values()].map(({ text }) => text) }),
+    ...homeStateOf(membership, homeVotes, before),
   };
+}
+
+type StoredHome = Pick<FederationState, 'home' | 'formerHomes'>;
+
+/** The stored votes count too, so that guardians cannot take a device back to an earlier home by leaving votes out. */
+function homeStateOf(membership: Membership, votes: readonly string[], before: StoredHome = {}): StoredHome {
+  const stored = collectHomeVotes(before.home ?? [], membership);
+  const unknown = votes.filter((text) => before.home?.includes(text) !== true);
+  const home = findHome([...stored, ...collectHomeVotes(unknown, membership)], membership);
+  if (home === null) return {};
+  const known = new Set([...(before.formerHomes ?? []), findHome(stored, membership)?.url ?? home.url]);
+  known.delete(home.url);
+  return { home: [...home.proof], ...((known.size > 0 || before.formerHomes) && { formerHomes: [...known] }) };
 }
 
 /** Adds or replaces one federation in the state. */

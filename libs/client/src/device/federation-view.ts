@@ -1,6 +1,8 @@
 /** The view of a federation for pages. */
 import {
+  collectHomeVotes,
   collectWindingDown,
+  findHome,
   fingerprintOf,
   isWindingDown,
   maxSecretBytes,
@@ -53,6 +55,10 @@ export interface FederationView {
   readonly canEnrol: boolean;
   /** True once q guardians have declared a wind-down. New enrolments are rejected; everything else still works. */
   readonly isWindingDown: boolean;
+  /** Where the app is published, and who runs that site, as q guardians have signed. Absent if the device knows of none. */
+  readonly home?: { readonly url: string; readonly holder: string };
+  /** The addresses of earlier homes that this device has known. */
+  readonly formerHomes?: readonly string[];
 }
 
 interface GuardianContactView {
@@ -81,6 +87,7 @@ export function membershipView(
 ): FederationView {
   const { current: config, size, name, policies } = membership;
   const declared = collectWindingDown(stored?.windingDown ?? [], membership);
+  const home = findHome(collectHomeVotes(stored?.home ?? [], membership), membership);
   return {
     federationId: config.federationId,
     configId: config.id,
@@ -103,6 +110,8 @@ export function membershipView(
     ...(stored?.moved && { moved: stored.moved }),
     canEnrol: stored !== undefined && stored.token !== null,
     isWindingDown: isWindingDown(declared.keys(), membership),
+    ...(home && { home: { url: home.url, holder: home.holder } }),
+    ...(stored?.formerHomes && { formerHomes: stored.formerHomes }),
   };
 }
 

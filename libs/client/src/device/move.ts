@@ -41,7 +41,7 @@ const MAX_STATE_BYTES = 4 * 1024 * 1024;
 /** The old device only saves codes by asking, so it does not wait long. */
 const BRIEF = { retries: 0, timeoutMs: 5000 } as const;
 
-const FEDERATION_FIELDS = ['membership', 'announcements', 'windingDown'];
+const FEDERATION_FIELDS = ['membership', 'announcements', 'windingDown', 'home'];
 /** Receipts stay: each has only one source, and guardians return none for a renewal. */
 const BACKUP_FIELDS = ['manifest', 'epochPart', 'policy'];
 /** Precedes the digest of an omitted statement. A statement begins with a brace. */

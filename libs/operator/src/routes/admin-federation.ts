@@ -1,5 +1,6 @@
 /** Admin routes for founding a federation, its terms and its invites. */
 import * as z from 'zod';
+import { homeRequest, homeView } from '../api/app-home.js';
 import { ADMIN, inviteIdField, type RouteTable, VIEWER } from '@wardkeep/protocol/internal';
 import {
   configChoice,
@@ -104,6 +105,14 @@ export const ADMIN_FEDERATION_API = {
     access: ADMIN,
     body: termsRequest,
     response: termsResponse,
+  },
+  signHome: {
+    method: 'POST',
+    path: '/admin/v1/federation/home',
+    summary: 'Propose or sign the app’s home',
+    access: ADMIN,
+    body: homeRequest,
+    response: homeView,
   },
   windDown: {
     method: 'POST',

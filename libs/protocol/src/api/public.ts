@@ -38,6 +38,8 @@ export const federationResponse = z.object({
   announcements: z.array(envelopeTextField).max(150),
   /** Guardians' winding-down declarations. Absent if there are none. */
   windingDown: z.array(envelopeTextField).max(50).optional(),
+  /** The votes that show the app's home. Absent if the federation has none. */
+  home: z.array(envelopeTextField).max(50).optional(),
   /** A constant list, without which installed clients refuse names in their own script and backups without a spare. */
   features: z.array(z.string().max(64)).max(256).optional(),
   node: z.object({ index: indexField, softwareVersion: z.string(), time: timestampField }),

@@ -145,6 +145,17 @@ export const inviteRevocation = defineStatement('invite-revocation', 'guardian',
 /** A guardian irrevocably declares that the federation is winding down. It takes effect once q guardians have. */
 export const windingDown = defineStatement('winding-down', 'guardian', { configId: statementIdField });
 
+/** A guardian's vote for the app's home. It takes effect once q guardians of one epoch have signed the same. */
+export const appHome = defineStatement('app-home', 'guardian', {
+  configId: statementIdField,
+  /** Within an epoch, the highest number that q guardians have signed is in force. */
+  number: z.int().min(1).max(1_000_000),
+  /** The address of the folder that holds the app, without a final slash. */
+  url: urlField.refine((url) => !url.endsWith('/'), { error: 'must not end with a slash' }),
+  /** Who runs that address, and so could read what is typed there. */
+  holder: lineField(120),
+});
+
 /**
  * A guardian's vote for numbered terms: an amendment of the federation's name and policies without a reshare. It takes
  * effect once q guardians have signed identical terms.

@@ -19,6 +19,7 @@ export const STATEMENT_SCHEMAS = Object.freeze({
   invite: membership.invite,
   'invite-revocation': membership.inviteRevocation,
   'winding-down': membership.windingDown,
+  'app-home': membership.appHome,
   'federation-terms': membership.federationTerms,
   'reshare-proposal': reshare.reshareProposal,
   'reshare-agreement': reshare.reshareAgreement,

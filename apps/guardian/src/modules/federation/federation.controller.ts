@@ -13,6 +13,7 @@ import { Route } from '../../platform/http/index.js';
 import { AnnouncementRepository } from '../membership/announcement.repository.js';
 import { FederationService } from '../membership/federation.service.js';
 import { KemKeyRepository } from '../membership/kem-key.repository.js';
+import { AppHomeService } from './app-home/app-home.service.js';
 import { WindingDownService } from './winding-down/winding-down.service.js';
 import { SOFTWARE_VERSION } from '../membership/software-version.js';
 
@@ -27,6 +28,7 @@ export class FederationController {
     private readonly announcements: AnnouncementRepository,
     private readonly clock: Clock,
     private readonly winding: WindingDownService,
+    private readonly homes: AppHomeService,
     private readonly kemKeys: KemKeyRepository,
   ) {}
 
@@ -37,10 +39,12 @@ export class FederationController {
       membership.members.flatMap(({ guardian }) => membership.keysOfMember(guardian.index)),
     );
     const windingDown = (await this.winding.list()).map(({ text }) => text);
+    const home = await this.homes.find();
     return {
       membership: toMembershipRecord(membership),
       announcements: known.map(({ text }) => text),
       ...(windingDown.length === 0 ? {} : { windingDown }),
+      ...(home && { home: [...home.proof] }),
       features: FEATURES,
       node: {
         index: this.federation.ownPosition(membership).index,

@@ -79,7 +79,7 @@ export class NodeConfig {
     this.#file = file;
     this.#configuredUrl = file.publicUrl;
     this.folder = resolve(options.folder);
-    this.portalApp = resolve(options.portalApp ?? builtApp('portal'));
+    this.portalApp = resolve(options.portalApp ?? builtApp('portal/guardian-page'));
     this.adminApp = resolve(options.adminApp ?? builtApp('admin'));
     this.emergencyPage = join(builtApp('portal/emergency'), 'index.html');
     this.database = locateDatabase(options);

@@ -38,6 +38,10 @@ const federationState = z.strictObject({
   checkedAt: timestampField,
   /** Known wind-down declarations. */
   windingDown: z.array(envelopeTextField).optional(),
+  /** The votes that show the app's home. */
+  home: z.array(envelopeTextField).optional(),
+  /** The addresses of earlier homes that this device has known, under which a browser may keep its keys. */
+  formerHomes: z.array(z.string()).optional(),
   /** The change of guardians that a check-up has found, until the owner has seen it. */
   moved: z
     .strictObject({ from: epochField, to: epochField, left: z.array(z.int()), joined: z.array(z.int()) })

@@ -20,7 +20,7 @@ import { RNG } from '../../../platform/clock/rng.js';
 import type { OperatorCaller } from '../../../platform/http/index.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { AnnouncementRepository } from '../../membership/announcement.repository.js';
-import { PortalService } from '../portal/portal.service.js';
+import { AppHomeService } from '../app-home/app-home.service.js';
 import { StatementService } from '../../statements/statement.service.js';
 import { WindingDownService } from '../winding-down/winding-down.service.js';
 import { inviteProblem } from './invite-problems.js';
@@ -37,7 +37,7 @@ export class InvitesService {
     private readonly invites: InvitesRepository,
     private readonly audit: AuditRepository,
     private readonly winding: WindingDownService,
-    private readonly portal: PortalService,
+    private readonly homes: AppHomeService,
     @Inject(RNG) private readonly rng: Rng,
   ) {}
 
@@ -65,7 +65,7 @@ export class InvitesService {
       if (label !== undefined) await this.invites.setLabel(tx, inviteId, label);
       await this.audit.record(tx, operator, 'invite.create', inviteId);
     });
-    return { ...(await this.#get(inviteId)), code, link: await this.#link(membership, code) };
+    return { ...(await this.#get(inviteId)), code, link: inviteLink((await this.homes.find())?.url, code) };
   }
 
   /** @returns Why {@link create} would fail whatever it is asked; null if it would not. */
@@ -102,13 +102,6 @@ export class InvitesService {
     const row = await this.invites.find(inviteId);
     if (row === null) throw inviteProblem('INVITE_NOT_FOUND', 'no invite with this id');
     return { ...row, status: statusOf(row, this.clock.now()) };
-  }
-
-  async #link(membership: Membership, code: string): Promise<string | null> {
-    if ((await this.portal.find()) === null) return null;
-    const { index } = this.federation.self(membership);
-    const own = await this.announcements.findFirst(membership.keysOfMember(index));
-    return inviteLink(own?.body.urls[0], code);
   }
 
   async #encode(membership: Membership, token: Uint8Array, expiresAt: number): Promise<string> {
