@@ -23,6 +23,7 @@ const PORTABLE_BUNDLER = 'scripts/portable/bundle.mjs';
 const PORTABLE = ['libs/crypto/dist/portable/bundle.js', 'libs/client/dist/portable/wardkeep.js'];
 const PROGRAMS = ['apps/guardian', 'apps/cli'];
 const LIBRARIES = ['libs/crypto', 'libs/protocol', 'libs/client'];
+const PRODUCT = [...PROGRAMS, 'apps/admin', 'apps/portal'];
 const COMPILED = [...LIBRARIES, 'libs/operator', ...PROGRAMS].map((folder) => `${folder}/dist`);
 
 /**
@@ -38,16 +39,16 @@ const TARGETS = {
     pages: true,
   },
   product: {
-    workspaces: [...PROGRAMS, 'apps/admin', 'apps/portal'],
+    workspaces: PRODUCT,
     compile: ['--noCheck', ...PROGRAMS],
     outputs: COMPILED,
     pages: true,
   },
   demo: {
-    workspaces: PROGRAMS,
+    workspaces: PRODUCT,
     compile: ['--noCheck', 'test/tsconfig.demo.json'],
     outputs: [...COMPILED, 'libs/testing/dist', 'test/dist/demo-only'],
-    pages: false,
+    pages: true,
   },
   portable: {
     workspaces: LIBRARIES,

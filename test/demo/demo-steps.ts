@@ -56,6 +56,7 @@ export async function enrolOnPhone(story: Story, federation: DevFederation, anna
   const { code: invite } = await inviteFrom(federation);
   story.tell(
     `${federation.first.plan.name} gives her an invite code: ${invite.slice(0, 24)}…`,
+    `She could open it in the app, which no guardian serves: ${federation.home}. Here she uses the command line.`,
     `Her newly generated seed: “${anna.seed}”`,
     `Her memorable information (a passphrase): “${anna.memorable}”`,
   );

@@ -1,6 +1,7 @@
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { serveHome } from './dev-home.js';
 import { DevNode, type DevNodePlan } from './dev-node.js';
 
 /** Options of a development federation. */
@@ -24,6 +25,8 @@ export class DevFederation {
   private constructor(
     readonly plan: DevFederationPlan,
     readonly nodes: readonly DevNode[],
+    /** The address of the app. */
+    readonly home: string,
   ) {
     this.#delaySeconds = plan.delaySeconds;
   }
@@ -34,7 +37,7 @@ export class DevFederation {
   }
 
   /**
-   * Creates the nodes, or reuses those already in the folder. Does not start them.
+   * Creates the nodes, or reuses those already in the folder. Does not start them, but serves the app.
    *
    * @param plan - sizes and folder
    */
@@ -48,7 +51,8 @@ export class DevFederation {
         adminPort: await findFreePort(),
       });
     }
-    return new DevFederation(plan, await mapConcurrently(plans, (each) => DevNode.make(each)));
+    const nodes = await mapConcurrently(plans, (each) => DevNode.make(each));
+    return new DevFederation(plan, nodes, await serveHome(plan.folder));
   }
 
   /** Starts every node. */

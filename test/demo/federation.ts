@@ -25,6 +25,7 @@ function show(federation: DevFederation, logins: readonly Login[], invite: strin
     password === null ? 'unchanged' : `${OPERATOR} / ${password}`,
   ]);
   const lines = ['', ...table([['guardian', 'public URL', 'admin URL', 'login'], ...rows]), ''];
+  lines.push(`The app for owners and heirs: ${federation.home}`, '');
   if (invite !== null) {
     lines.push('Invite code (valid for 1,000 uses):', '', invite, '', ...qrLines(invite.toUpperCase()), '');
   } else lines.push('The federation is not founded yet. See wardkeep federation --help.', '');
@@ -73,7 +74,7 @@ async function run(options: FederationOptions): Promise<void> {
   if (isSealed) await federation.untilReady(federation.nodes);
   const invite = isSealed ? await createInvite(federation.first) : null;
   for (const node of federation.nodes.slice(federation.nodes.length - options.down)) await node.stop();
-  if (options.json) process.stdout.write(`${JSON.stringify(summary(scratch.folder, logins, invite))}\n`);
+  if (options.json) process.stdout.write(`${JSON.stringify(summary(federation, logins, invite))}\n`);
   else show(federation, logins, invite);
   await scratch.untilStopped();
   say('stopping …');
@@ -89,7 +90,7 @@ function countNodes(folder: string): number {
   return count;
 }
 
-function summary(folder: string, logins: readonly Login[], invite: string | null): object {
+function summary({ plan, home }: DevFederation, logins: readonly Login[], invite: string | null): object {
   const guardians = logins.map(({ node, password }, at) => ({
     index: at + 1,
     name: node.plan.name,
@@ -100,7 +101,7 @@ function summary(folder: string, logins: readonly Login[], invite: string | null
     operator: OPERATOR,
     password,
   }));
-  return { ok: true, folder, invite, guardians };
+  return { ok: true, folder: plan.folder, home, invite, guardians };
 }
 
 try {

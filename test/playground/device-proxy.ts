@@ -1,5 +1,5 @@
 /**
- * Shows a node's web app on an origin of its own, so that each person has separate keys. Nodes forbid frames. This copy
+ * Shows a web app on an origin of its own, so that each person has separate keys. The apps forbid frames. This copy
  * of their page allows the playground's, and loads the scripts that skip time and fill in fields.
  */
 import { once } from 'node:events';
@@ -11,7 +11,7 @@ import type { ShiftedClock } from './shifted-clock.js';
 import type { DeviceSetup, OwnerReport } from './views.js';
 
 interface Device {
-  /** The node's listener that serves the app. */
+  /** The home, or the node's listener that serves the admin app. */
   readonly target: string;
   /** Vite's server, which then serves everything but the node's API. */
   readonly pages: string | undefined;
@@ -23,7 +23,7 @@ interface Device {
   readonly clock: ShiftedClock;
 }
 
-const API_PATH = /^(\/admin)?\/v1\//;
+const API_PATH = /^\/admin\/v1\//;
 const START_PAGE = '<!doctype html><title>Starting</title><script type="module" src="start.js"></script>';
 
 export function deviceProxy({ target, pages, playground, setup, onReport, scripts, clock }: Device): Handler {
@@ -55,9 +55,10 @@ export function deviceProxy({ target, pages, playground, setup, onReport, script
     const [answer] = (await once(request.pipe(forwarded), 'response')) as [IncomingMessage];
     const { statusCode = 502, headers } = answer;
     delete headers['x-frame-options'];
-    const policy = String(headers['content-security-policy'] ?? "frame-ancestors 'none'")
-      .replace("frame-ancestors 'none'", `frame-ancestors ${playground}`)
-      .replace("connect-src 'self'", `connect-src 'self' ${target}`);
+    const policy = String(headers['content-security-policy'] ?? "frame-ancestors 'none'").replace(
+      "frame-ancestors 'none'",
+      `frame-ancestors ${playground}`,
+    );
     response.setHeader('content-security-policy', policy);
     if (statusCode === 200 && path === '/') {
       const page = (await text(answer)).replace('<script', '<script src="/playground/device.js"></script><script');

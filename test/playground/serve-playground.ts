@@ -40,7 +40,7 @@ async function viewOf(stage: Stage, origins: ReadonlyMap<Device, string>): Promi
 }
 
 /**
- * @param servers - by default, the first node serves its built apps
+ * @param servers - by default, the built apps come from the home and the first node
  * @returns the link to the page
  */
 export async function servePlayground(stage: Stage, servers?: PageServers): Promise<string> {
@@ -64,10 +64,10 @@ export async function servePlayground(stage: Stage, servers?: PageServers): Prom
     return reply(response, 'text/plain', await inTurn(action));
   });
   const start = await bundle('start');
-  const { first } = stage.federation;
+  const { first, home } = stage.federation;
   for (const name of DEVICES) {
     const proxy = deviceProxy({
-      target: name === 'guardian' ? first.adminUrl : first.url,
+      target: name === 'guardian' ? first.adminUrl : home,
       pages: name === 'guardian' ? servers?.admin : servers?.portal,
       playground,
       setup: () => stage.story.setups[name],
