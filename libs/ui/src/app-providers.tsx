@@ -1,4 +1,7 @@
-/** Providers for both apps: theme, messages and queries. Every style carries the page's CSP nonce. */
+/**
+ * Providers for the apps: theme, messages and queries. A style element needs the page's CSP nonce, which only a node can give.
+ * So the theme is a stylesheet, and only the admin app may use components that write styles while they run.
+ */
 import { MantineProvider } from '@mantine/core';
 import './theme/mantine.css';
 import '@mantine/notifications/styles.css';
@@ -11,11 +14,12 @@ import { I18nextProvider } from 'react-i18next';
 import './leave/history-moves.js';
 import { allowPageTranslation } from './text/page-translation.js';
 import './theme/base.css';
-import { cssVariables, theme } from './theme/theme.js';
+import { theme } from './theme/theme.js';
+import './theme/theme.css';
 
 allowPageTranslation();
 
-/** The nonce that the node put into `<meta name="csp-nonce">`; empty if the page has no CSP. */
+/** The nonce that the node put into `<meta name="csp-nonce">`; empty on any other page. */
 function styleNonce(): string {
   const nonce = document.querySelector<HTMLMetaElement>('meta[name="csp-nonce"]')?.content ?? '';
   return nonce === '__NONCE__' ? '' : nonce;
@@ -35,7 +39,8 @@ export function AppProviders({ messages, queries, children }: AppProvidersProps)
     <I18nextProvider i18n={messages}>
       <MantineProvider
         theme={theme}
-        cssVariablesResolver={cssVariables}
+        withCssVariables={false}
+        withGlobalClasses={false}
         defaultColorScheme="auto"
         getStyleNonce={styleNonce}
       >

@@ -1,5 +1,5 @@
 /** A confirmation dialog for leaving a screen that has unsaved content. */
-import { Button, Flex, Stack, Text, Title } from '@mantine/core';
+import { Button, Stack, Text, Title } from '@mantine/core';
 import { useEffect, useId, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useLocation, useNavigate } from 'react-router';
@@ -40,14 +40,14 @@ export function LeaveQuestion({ what, isNeeded }: LeaveQuestionProps): React.JSX
           {t(`leave.${what}.title`)}
         </Title>
         <Text>{t(`leave.${what}.text`)}</Text>
-        <Flex direction={{ base: 'column', xs: 'row-reverse' }} justify="space-between" gap="sm">
+        <div className="ward-answers">
           <Button size="lg" autoFocus onClick={() => dialog.current?.close()}>
             {t('leave.stay')}
           </Button>
           <Button size="lg" variant="default" onClick={leave}>
             {t(`leave.${what}.go`)}
           </Button>
-        </Flex>
+        </div>
       </Stack>
     </dialog>
   );

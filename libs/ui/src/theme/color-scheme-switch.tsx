@@ -5,7 +5,8 @@ import { Icon } from '../components/icon.js';
 
 export function ColorSchemeSwitch(): React.JSX.Element {
   const { t } = useTranslation('ui');
-  const { setColorScheme } = useMantineColorScheme();
+  // Mantine would stop transitions with a style element, which the app's policy forbids.
+  const { setColorScheme } = useMantineColorScheme({ keepTransitions: true });
   const isDark = useComputedColorScheme('light', { getInitialValueInEffect: false }) === 'dark';
   return (
     <ActionIcon

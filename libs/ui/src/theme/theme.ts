@@ -1,4 +1,4 @@
-/** The Mantine theme of both apps. */
+/** The Mantine theme of both apps. `theme.css` holds the styles that follow from it. */
 import { type CSSVariablesResolver, createTheme, type MantineColorsTuple } from '@mantine/core';
 import { AS_TYPED } from '../text/as-typed.js';
 import { pasteOneLine } from '../text/paste-one-line.js';

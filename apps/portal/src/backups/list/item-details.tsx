@@ -1,4 +1,4 @@
-import { Alert, Button, SimpleGrid, Stack, Text } from '@mantine/core';
+import { Alert, Button, Stack, Text } from '@mantine/core';
 import type { FederationView } from '@wardkeep/client/browser';
 import { Hint, Icon, readableIdentity, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
@@ -88,13 +88,13 @@ function Actions({ item: { backup, health, endsAt } }: Pick<ItemProps, 'item'>):
     { isOffered: isKept, text: t('backups.delete'), to: `${path}/delete` },
   ].filter(({ isOffered }) => isOffered);
   return (
-    <SimpleGrid cols={{ base: 1, xs: 2 }} spacing="xs">
+    <div className="ward-buttons">
       {actions.map(({ text, to }, at) => (
         <Button key={to} variant={at < 2 ? 'light' : 'default'} component={Link} to={to}>
           {text}
         </Button>
       ))}
-    </SimpleGrid>
+    </div>
   );
 }
 

@@ -1,4 +1,4 @@
-import { Alert, Button, SimpleGrid, Text } from '@mantine/core';
+import { Alert, Button, Text } from '@mantine/core';
 import type { BackupOverview } from '@wardkeep/client/browser';
 import { Icon, Page, SectionCard, useFormat, useNow } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
@@ -75,7 +75,7 @@ function PlanCard({ plan, plans }: Pick<Plans, 'plans'> & { readonly plan: Inher
         ))}
       </ul>
       {canGrow(plan) || namesNobody(items[0].policy) ? null : <Text size="sm">{t('plan.nameFirst')}</Text>}
-      <SimpleGrid cols={{ base: 1, xs: 2 }} spacing="sm">
+      <div className="ward-buttons">
         {canGrow(plan) && !federation.isWindingDown ? (
           <>
             <Button variant="light" leftSection={<Icon name="plus" />} component={Link} to={`/inheritance/${id}/item`}>
@@ -110,7 +110,7 @@ function PlanCard({ plan, plans }: Pick<Plans, 'plans'> & { readonly plan: Inher
             {t('phrase.test.title')}
           </Button>
         ) : null}
-      </SimpleGrid>
+      </div>
     </SectionCard>
   );
 }
