@@ -1,7 +1,6 @@
 import { decodeBase64url } from '@wardkeep/crypto/internal';
 import { PUSH_KEY_PATH, pushKeyResponse } from '@wardkeep/protocol/internal';
 import { portalClient } from '../device/client.js';
-import { upgradeWorker } from './kept-portal.js';
 import { freshEndpoint } from './push-subscription.js';
 
 /** `unavailable` without the offline copy's service worker; `noGuardian` if this address's guardian holds none of the backups. */
@@ -25,6 +24,5 @@ export async function renewPush(): Promise<PushState> {
     if (error instanceof Error && 'code' in error && error.code === 'NOT_ENROLLED') return 'noGuardian';
     throw error;
   }
-  await upgradeWorker(registration);
   return 'on';
 }

@@ -7,7 +7,6 @@ import { AS_TYPED, errorCode, ErrorNotice, Form, Icon, SectionCard } from '@ward
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { homeQuery } from '../../device/home.js';
-import { isKept } from '../../shell/installed.js';
 
 /** Asks for a guardian's current address, after the addresses in an invite, kit or letter have not responded. */
 function CurrentAddress({ onAddress }: { readonly onAddress: (address: string) => void }): React.JSX.Element {
@@ -40,8 +39,7 @@ function remedyFor(code: string, home: FederationView | undefined): 'address' | 
   const { federationId, epoch } = parseInvite(code);
   // This page's guardian has already told all the addresses that it knows.
   if (home.federationId === encodeBase64url(federationId)) return home.epoch >= epoch ? 'retry' : 'address';
-  // A guardian's page may connect only to its own federation. A kept copy may connect to any.
-  return isKept ? 'address' : 'other-page';
+  return 'address';
 }
 
 interface KeptCodeProps {
