@@ -28,11 +28,13 @@ function inputs(app) {
     `${app}/index.html`,
     `${app}/package.json`,
     `${app}/vite.config.js`,
+    `${app}/vite-site.js`,
     `${app}/${SINGLE}/vite.config.js`,
     `${app}/${SINGLE}/index.html`,
     `${SHARED}/vite.js`,
     `${SHARED}/vite-chunks.js`,
     '.browserslistrc',
+    'scripts/list-build.mjs',
   ];
   return [...files, ...listFiles(ROOT, [...settings, `${app}/public`, 'package-lock.json'])];
 }

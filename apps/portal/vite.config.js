@@ -1,8 +1,6 @@
 import { appConfig } from '@wardkeep/ui/vite';
-import { defineConfig } from 'vite';
-
-/** `WARDKEEP_NODE=http://127.0.0.1:PORT npm run dev -w apps/portal` asks that node for the digest of the portal; all else goes to guardians directly. */
-const node = process.env.WARDKEEP_NODE ?? 'http://127.0.0.1:8080';
+import { mergeConfig } from 'vite';
+import { staticSite } from './vite-site.js';
 
 const groups = [
   { name: 'optional-strength', test: /@zxcvbn-ts/ },
@@ -12,4 +10,4 @@ const groups = [
   { name: 'links', test: /(pause-page|flow-choice|join-step|welcome-checks|before-first-key)\.tsx$/ },
 ];
 
-export default defineConfig(appConfig({ port: 5175, groups, proxy: { '/v1': node } }));
+export default mergeConfig(appConfig({ port: 5175, groups }), { plugins: [staticSite()] });

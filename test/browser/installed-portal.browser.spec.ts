@@ -1,272 +1,219 @@
 // @tier full
-import { createHash } from 'node:crypto';
-import { readFileSync } from 'node:fs';
+import { once } from 'node:events';
+import { cpSync, existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { parseEnvelopeOf, portalDigest, type PortalResponse } from '@wardkeep/protocol/internal';
-import type { Browser, Page, Worker } from 'playwright-core';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
+import { mediaTypeOf, siteHeaders } from '@wardkeep/protocol/internal';
+import type { Browser, Page } from 'playwright-core';
+import { listBuild } from '#scripts/list-build.mjs';
 import { enrolPerson } from '../e2e/support/claims/index.js';
-import { agreeAll, RunningFederation, untilStage, waitFor } from '../e2e/harness/index.js';
-import { ROOT } from '#scripts/processes.mjs';
-import { launchFullChromium, Person, Reviewer, importDeviceState, openItem } from './harness/index.js';
-
-const BUILT = readFileSync(join(ROOT, 'apps/portal/dist/index.html'), 'utf8');
-/** Takes over at once, and shows a page of its own from then on. */
-const MALICIOUS_WORKER = `
-  self.addEventListener('install', () => self.skipWaiting());
-  self.addEventListener('activate', (event) => event.waitUntil(
-    self.clients.matchAll().then((pages) => Promise.all(pages.map((page) => page.navigate(page.url))))));
-  self.addEventListener('fetch', (event) => event.respondWith(new Response('stolen')));`;
+import { RunningFederation, waitFor } from '../e2e/harness/index.js';
+import { goToPath, importDeviceState, launchFullChromium, Person } from './harness/index.js';
+import { startAfresh, untilStored } from './harness/stored-app.js';
 
 let browser: Browser;
 let federation: RunningFederation;
+let device: Awaited<ReturnType<typeof enrolPerson>>['device'];
 let owner: Person;
-let page: Page;
-const reviewer = new Reviewer();
+let home: string;
+let first: string;
+let second: string;
+/** The folder that the home serves; null while it is down. */
+let published: string | null;
+let requests: string[];
 
-const start = (): string => `${federation.home}/`;
-const served = async (): Promise<PortalResponse> =>
-  (await fetch(`${start()}v1/portal`)).json() as Promise<PortalResponse>;
-const newVersion = () => page.getByRole('status', { name: 'A portal update is available' });
-const expectText = (text: string | RegExp): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
+const host = createServer(({ url = '/' }, response) => {
+  const path = new URL(url, home).pathname.slice(1) || 'index.html';
+  requests.push(path);
+  if (published === null) return void response.destroy();
+  if (!existsSync(join(published, path))) return void response.writeHead(404).end();
+  const headers = { ...siteHeaders()[path.startsWith('assets/') ? 'assets/' : ''], 'content-type': mediaTypeOf(path) };
+  response.writeHead(200, headers).end(readFileSync(join(published, path)));
+});
 
-/** A page that is not the one that was built, and can be told from it. */
-const changedPage = (page: string, mark: string): string => page.replace('<head>', `<head><meta name="${mark}" />`);
-const marksOf = (page: Page, mark: string): Promise<number> => page.locator(`meta[name=${mark}]`).count();
-
-/** Activates the waiting worker, as closing every tab would, and opens the start page again. */
-async function reopenUnder(file: string): Promise<Worker> {
-  const isWaiting = async (name: string) =>
-    (await navigator.serviceWorker.ready).waiting?.scriptURL.endsWith(name) === true;
-  await waitFor(`${file} to be installed`, () => page.evaluate(isWaiting, file));
-  const devTools = await owner.context.newCDPSession(page);
-  await devTools.send('ServiceWorker.enable');
-  await devTools.send('ServiceWorker.skipWaiting', { scopeURL: start() });
-  await waitFor(`${file} to take over`, async () => {
-    if (!(await page.evaluate(isWaiting, file))) return true;
-    // The active worker keeps itself busy for a minute, and the open page can wake it again.
-    await devTools.send('ServiceWorker.stopAllWorkers');
-    return false;
-  });
-  await page.goto(start());
-  await page.reload();
-  return owner.context.serviceWorkers().findLast((worker) => worker.url().endsWith(file))!;
+/** Makes a build whose page has a mark, and whose scripts all have other names, as after a change to the code. */
+function makeBuild(mark: string, change = (script: string): string => script): string {
+  const folder = federation.world.path(mark);
+  cpSync(process.env.WARDKEEP_TEST_APP!, folder, { recursive: true });
+  const scripts = readdirSync(join(folder, 'assets')).filter((name) => name.endsWith('.js'));
+  const renamed = (name: string): string => name.replace(/\.js$/, `-${mark}.js`);
+  for (const path of ['index.html', ...scripts.map((name) => `assets/${name}`)]) {
+    let text = readFileSync(join(folder, path), 'utf8');
+    for (const name of scripts) text = text.replaceAll(name, renamed(name));
+    text = path === 'index.html' ? text.replace('<html', `<html data-build="${mark}"`) : change(text);
+    writeFileSync(join(folder, path), text);
+    renameSync(join(folder, path), join(folder, renamed(path)));
+  }
+  listBuild(folder);
+  return folder;
 }
 
-/** From now on the guardian lists one page and serves another, or the same. */
-async function serveChanged(listed: string, mark = listed): Promise<string> {
-  const proxy = federation.proxyAt(1);
-  const { files } = await (await fetch(`${federation.at(1).directUrl}/v1/portal`)).json();
-  const sha256 = createHash('sha256').update(changedPage(BUILT, listed)).digest('hex');
-  const changed = files.map((file: { path: string }) => (file.path === 'index.html' ? { ...file, sha256 } : file));
-  const answer = { digest: portalDigest(changed), files: changed };
-  proxy.reset();
-  proxy.on('/v1/portal', async () => ({ status: 200, body: Buffer.from(JSON.stringify(answer)) }));
-  proxy.on(
-    ({ path }) => path === '/' || path === '/index.html',
-    async (request, forward) => {
-      const honest = await forward(request);
-      return { ...honest, body: Buffer.from(changedPage(honest.body.toString(), mark)) };
-    },
-  );
-  return answer.digest;
+const buildOf = (page: Page): Promise<string | null> => page.locator('html').getAttribute('data-build');
+const digestOf = (folder: string): string => JSON.parse(readFileSync(join(folder, 'build.json'), 'utf8')).digest;
+
+/** Has the browser look for a new build, as it does by itself soon after each start. @returns whether it stored one */
+const lookForUpdate = (page: Page): Promise<boolean> =>
+  page.evaluate(async () => {
+    const { installing, waiting } = await (await navigator.serviceWorker.ready).update();
+    if (installing === null) return waiting !== null;
+    await new Promise((resolve) => installing.addEventListener('statechange', resolve));
+    return installing.state !== 'redundant';
+  });
+
+async function expectKeys(page: Page): Promise<void> {
+  await goToPath(page, '/backups');
+  await expect(page.getByRole('link', { name: 'Recovery kit' })).toBeVisible();
+}
+
+/** Gives the owner her keys and the published build. */
+async function visit(): Promise<Page> {
+  const page = await importDeviceState(owner, home, device);
+  await untilStored(page);
+  return page;
 }
 
 beforeAll(async () => {
   [browser, federation] = await Promise.all([
     launchFullChromium(),
-    RunningFederation.found({ inProcess: true, guardians: 3, proxied: [1, 2] }),
+    RunningFederation.found({ inProcess: true, guardians: 3 }),
   ]);
-  const { device } = await enrolPerson(federation);
-  owner = await Person.with(browser);
-  page = await importDeviceState(owner, federation.home, device);
+  ({ device } = await enrolPerson(federation));
+  await once(host.listen(0, '127.0.0.1'), 'listening');
+  home = `http://127.0.0.1:${(host.address() as AddressInfo).port}`;
+  [first, second] = [makeBuild('first'), makeBuild('second')];
 });
+beforeEach(async () => {
+  [published, requests] = [first, []];
+  owner = await Person.with(browser, { serviceWorkers: 'allow' });
+});
+afterEach(() => owner.context.close());
 afterAll(async () => {
   await browser?.close();
+  host.close().closeAllConnections();
   await federation?.close();
 }, 30_000);
 
-describe('when an owner keeps an offline copy of the portal', () => {
-  it('serves a web app manifest that Chromium accepts as installable', async () => {
-    const answer = await fetch(`${start()}manifest.webmanifest`);
-    expect(answer.headers.get('content-type')).toMatch(/^application\/manifest\+json(;|$)/);
+describe('on a first visit', () => {
+  it('the app is installable, and is stored last, without downloading an asset twice', async () => {
+    const page = await owner.open(home);
+    await untilStored(page);
+    const assets = requests.filter((path) => path.startsWith('assets/'));
+    expect(assets.toSorted()).toEqual(
+      readdirSync(join(first, 'assets'))
+        .map((name) => `assets/${name}`)
+        .sort(),
+    );
+    const before = requests.slice(0, requests.indexOf('offline-worker.js')).join();
+    expect(before).toMatch(/client\.worker.*rest/);
+    expect(before).not.toContain('optional-');
     const devTools = await owner.context.newCDPSession(page);
-    const { errors, data } = await devTools.send('Page.getAppManifest');
-    expect([errors, JSON.parse(data ?? '')]).toEqual([[], await answer.json()]);
     const { installabilityErrors } = await devTools.send('Page.getInstallabilityErrors');
     // Which every browser of a test is.
     expect(installabilityErrors.filter(({ errorId }) => errorId !== 'in-incognito')).toEqual([]);
+    expect(owner.pageErrors).toEqual([]);
   });
 
-  it('stores the copy with the digest that the guardian lists', async () => {
-    await page.getByText('About this page').click();
-    await page.getByRole('button', { name: 'Keep an offline copy' }).click();
-    await expectText('Your offline copy has this checksum');
-    await expectText((await served()).digest);
+  it('the copy that an earlier release kept at this address is deleted', async () => {
+    const page = await owner.open(`${home}/build.json`);
     await page.evaluate(async () => {
-      await navigator.serviceWorker.ready;
+      const kept = () => new Response('', { headers: { 'Portal-Digest': 'old' } });
+      await (await caches.open('taken')).put('./', kept());
+      await (await caches.open('old')).put('./index.html', kept());
+      await (await caches.open('of another site')).put('./other/', kept());
     });
-    await page.reload();
-    expect(await page.evaluate(() => navigator.serviceWorker.controller !== null)).toBe(true);
-  });
-
-  it("blocks navigation to any other URL of the guardian's origin", async () => {
-    const path = '/v1/portal?as=page';
-    // A tab of its own: the browser shows its page about the failure whenever it gets to it.
-    const tab = await page.context().newPage();
-    await expect(tab.goto(`${federation.at(1).url}${path}`)).rejects.toThrow('ERR_HTTP_RESPONSE_CODE_FAILURE');
-    expect(federation.proxyAt(1).seen.map((request) => request.path)).not.toContain(path);
-    await tab.close();
+    await page.goto(home);
+    await untilStored(page);
+    expect(await page.evaluate(() => caches.keys())).toEqual(['of another site', `builds ${home}/`]);
   });
 });
 
-describe('when the guardian serves a different portal', () => {
-  it('keeps running the copy, and shows the new digest and that no other guardian offers it', async () => {
-    const digest = await serveChanged('other');
+describe('when a new build is published', () => {
+  it('open tabs keep their build through a reload, and the next start has the new one, with her keys', async () => {
+    let page = await visit();
+    published = second;
+    expect(await lookForUpdate(page)).toBe(true);
+    published = null;
+    await goToPath(page, '/backups');
     await page.reload();
-    await expect(newVersion().getByText(digest)).toBeVisible();
-    await expect(newVersion().getByText('No other guardian was found to offer this version')).toBeVisible();
-    expect(await marksOf(page, 'other')).toBe(0);
-    await reviewer.look(page, 'kept-new-version');
-  });
-
-  it("prints the digest of the copy on the owner's kit", async () => {
-    const { digest } = (await (await fetch(`${federation.at(1).directUrl}/v1/portal`)).json()) as PortalResponse;
-    await page.getByRole('link', { name: /^My backup/ }).click();
     await page.getByRole('link', { name: 'Recovery kit' }).click();
-    await expectText(digest);
-    await page.goto(start());
-  });
+    await expect(page.getByText(digestOf(first)).first()).toBeAttached();
+    expect([await buildOf(page), await buildOf(await owner.open(home))]).toEqual(['first', 'first']);
 
-  it('rejects an update whose files do not match the listed digests', async () => {
-    await serveChanged('other', 'worse');
-    await page.getByRole('button', { name: 'Update the portal' }).click();
-    await expect(page.getByRole('alert', { name: 'This version of the portal could not be verified' })).toBeVisible();
-    await page.reload();
-    expect([await marksOf(page, 'other'), await marksOf(page, 'worse')]).toEqual([0, 0]);
-  });
-
-  it('installs the new version on request', async () => {
-    await serveChanged('other');
-    await page.getByRole('button', { name: 'Update the portal' }).click();
-    await expect(page.locator('meta[name=other]')).toBeAttached();
-    await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
-    expect(await newVersion().count()).toBe(0);
-  });
-
-  it('names the other guardians that offer the new version', async () => {
-    federation.proxyAt(1).reset();
-    await page.reload();
-    await expect(newVersion().getByText('Also offered by Guardian 2 and Guardian 3.')).toBeVisible();
-  });
-});
-
-describe('when the owner has allowed notifications', () => {
-  const subscriptions = (): string[] =>
-    federation
-      .proxyAt(1)
-      .seen.filter(({ path }) => path === '/v1/owner/check-up')
-      .flatMap(({ body }) => parseEnvelopeOf(JSON.parse(body.toString()).request, 'check-up-request').body.push ?? []);
-
-  it('renews the push subscription at a check-up, and upgrades the worker without a warning', async () => {
-    // A real subscription needs the browser vendor's push service.
-    await owner.context.addInitScript((endpoint) => {
-      PushManager.prototype.getSubscription = async () => null;
-      PushManager.prototype.subscribe = async () => ({ endpoint }) as PushSubscription;
-    }, `${start()}push`);
-    // An offline copy of an earlier release.
-    await page.evaluate(async () => void (await navigator.serviceWorker.register('./worker.js')));
-    await reopenUnder('/worker.js');
-    await owner.context.grantPermissions(['notifications']);
-    await page.reload();
-    await waitFor('the subscription', async () => subscriptions().includes(`${start()}push`));
-    await page.getByRole('link', { name: /^My backup/ }).click();
-    await page.getByText('Missing a warning?').click();
-    await expectText('Notifications are on for this device.');
-    await waitFor('the new worker', () =>
-      page.evaluate(async () => (await navigator.serviceWorker.ready).waiting !== null),
-    );
-    await reviewer.look(page, 'push-on');
-    expect(await page.getByRole('alert', { name: /is changing how your offline copy works/ }).count()).toBe(0);
-  });
-
-  it('renews the push subscription right after a reshare, even if recently renewed', async () => {
-    const before = subscriptions().length;
-    await untilStage(federation.nodes, await agreeAll(federation.nodes, { reason: 'routine' }), 'done');
-    await page.getByRole('button', { name: 'Check again' }).click();
-    await waitFor('the renewal', async () => subscriptions().length > before);
-    expect(subscriptions().at(-1)).toBe(`${start()}push`);
-  });
-
-  it('alerts again for a second warning', async () => {
-    const worker = await reopenUnder('/worker-2.js');
-    await worker.evaluate(`self.shown = [];
-      self.registration.showNotification = async (_, { renotify }) => void self.shown.push(renotify);
-      for (const warning of [1, 2]) self.dispatchEvent(Object.assign(new PushEvent('push'), { waitUntil() {} }));`);
-    await waitFor('two notifications', () => worker.evaluate<boolean>('self.shown.length >= 2'));
-    expect(await worker.evaluate('self.shown')).toEqual([true, true]);
-  });
-});
-
-describe('when the portal is installed as an app', () => {
-  it('stores an offline copy automatically, and warns when the service worker is replaced', async () => {
-    const person = await Person.with(browser);
-    await person.context.addInitScript(() => {
-      const real = window.matchMedia.bind(window);
-      window.matchMedia = (query) => real(query.includes('standalone') ? 'all' : query);
+    page = await startAfresh(owner, `${home}/#/backups`);
+    await page.getByRole('link', { name: 'Recovery kit' }).click();
+    await expect(page.getByText(digestOf(second)).first()).toBeAttached();
+    const stored = await page.evaluate(async () => {
+      const [name = ''] = await caches.keys();
+      return (await (await caches.open(name)).keys()).map(({ url }) => url).join();
     });
-    // At another guardian: the owner's browser may look for a new worker at any time, and must not find the thief.
-    const app = await person.open(`${federation.home}/`);
-    await app.evaluate(async () => {
-      await navigator.serviceWorker.ready;
+    expect([await buildOf(page), stored.includes('-first.js')]).toEqual(['second', false]);
+  });
+
+  it('she keeps the stored build while the new one is only half there', async () => {
+    const page = await visit();
+    published = makeBuild('half');
+    rmSync(join(published, 'assets', readdirSync(join(published, 'assets')).at(-1)!));
+    expect(await lookForUpdate(page)).toBe(false);
+    const next = await startAfresh(owner, home);
+    await expectKeys(next);
+    expect(await buildOf(next)).toBe('first');
+  });
+
+  it('a reload replaces a stored build that cannot start', async () => {
+    await visit();
+    published = makeBuild('broken', () => '');
+    expect(await lookForUpdate(owner.context.pages()[0]!)).toBe(true);
+    const page = await startAfresh(owner, home);
+    expect(await buildOf(page)).toBe('broken');
+    published = second;
+    await waitFor('the repair', async () => {
+      await page.reload();
+      // The browser looks for it a moment after each load.
+      await page.waitForTimeout(2000);
+      return (await buildOf(page)) === 'second';
     });
-    await waitFor('the copy', () => app.evaluate(async () => (await caches.match('./')) !== undefined));
-    const type = { 'content-type': 'text/javascript' };
-    const stolen = { status: 200, headers: type, body: Buffer.from(MALICIOUS_WORKER) };
-    federation.proxyAt(2).on('/worker.js', async () => stolen);
-    await app.reload();
-    await expect(app.getByRole('alert', { name: /is changing how your offline copy works/ })).toBeVisible();
-    // Time enough for the thief, if anything let it.
-    await app.waitForTimeout(2000);
-    expect(await app.getByRole('alert').count()).toBe(1);
-    federation.proxyAt(2).reset();
-    expect(person.pageErrors).toEqual([]);
-    await person.context.close();
+    await expectKeys(page);
+  });
+
+  it('a stored build that is too old for her keys replaces itself', async () => {
+    await visit();
+    const isNewer = /if\([\w$]+>[\w$]+\)(?=throw new [\w$.]+\(.STATE_UNSUPPORTED)/;
+    published = makeBuild('old', (script) => script.replace(isNewer, 'if(true)'));
+    expect(await lookForUpdate(owner.context.pages()[0]!)).toBe(true);
+    const page = await startAfresh(owner, home);
+    await expect(page.getByRole('alert', { name: /saved by a newer version/ })).toBeVisible();
+    published = second;
+    await page.reload();
+    await expect(page.locator('html[data-build=second]')).toBeAttached();
+    await expectKeys(page);
   });
 });
 
-describe('when no guardian can be reached', () => {
-  it('starts from the offline copy, reports the outage, and shows the backups', async () => {
+describe('when the browser has deleted the stored files', () => {
+  it('the app starts from its home, and is stored again', async () => {
+    const page = await visit();
+    const count = () =>
+      page.evaluate(async (name) => (await (await caches.open(name)).keys()).length, `builds ${home}/`);
+    const whole = await count();
+    await page.evaluate((name) => caches.delete(name), `builds ${home}/`);
+    await page.reload();
+    await expectKeys(page);
+    await waitFor('the whole build', async () => (await count()) === whole);
+  });
+});
+
+describe('when neither the home nor a guardian can be reached', () => {
+  it('the app starts, and reminds the owner to review her backups after three months', async () => {
+    await visit();
+    published = null;
     await Promise.all(federation.nodes.map((node) => node.stop()));
-    await page.close();
-    page = await owner.open(start());
-    await expect(page.getByRole('status', { name: /cannot be reached/ })).toBeVisible();
-    await page.getByRole('link', { name: /^My backup/ }).click();
-    await openItem(page);
-    await expect(page.getByRole('link', { name: 'Change or renew' })).toBeVisible();
-    await reviewer.look(page, 'kept-offline');
-  });
-
-  it('reminds the owner to review the backups after three months', async () => {
-    await page.addInitScript((later) => {
+    await owner.context.addInitScript((later) => {
       const real = Date.now.bind(Date);
       Date.now = () => real() + later;
     }, 91 * 86_400_000);
-    await page.goto(start());
-    await page.reload();
+    const page = await startAfresh(owner, home);
     await expect(page.getByRole('link', { name: /^Review your backups/ })).toBeVisible();
-  });
-
-  it('reports a deleted offline copy, and unregisters the service worker', async () => {
-    await page.evaluate(() => caches.delete('taken'));
-    await page.reload();
-    await expectText('The copy of Wardkeep on this device is gone');
-    expect(await page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length)).toBe(0);
-  });
-});
-
-describe('after all screens were shown', () => {
-  it('found no overflow, axe violation, browser error or external request', () => {
-    expect([...reviewer.faults, ...owner.pageErrors, ...owner.externalRequests]).toEqual([]);
   });
 });

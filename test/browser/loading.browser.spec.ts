@@ -37,18 +37,17 @@ let invite: string;
 const people: Person[] = [];
 
 beforeAll(async () => {
-  folder = copyWithOldWorker(process.env.WARDKEEP_PORTAL_APP!);
+  folder = copyWithOldWorker(process.env.WARDKEEP_TEST_APP!);
   [browser, federation] = await Promise.all([
     launchChromium(),
     RunningFederation.found({
       inProcess: true,
       processes: [1],
       guardians: 3,
-      environment: { WARDKEEP_PORTAL_APP: folder },
     }),
   ]);
   await Promise.all([1, 2].map((index) => addOperator(federation.at(index))));
-  portal = federation.home;
+  portal = await federation.world.serveApp(folder);
   invite = (await federation.createInvite({ uses: 5 })).code;
 });
 afterEach(async () => {

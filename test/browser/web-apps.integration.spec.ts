@@ -7,9 +7,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { describe, expect, it } from '@jest/globals';
-import { NONCE_MARK, pageAsBuilt, portalDigest } from '@wardkeep/protocol/internal';
+import { NONCE_MARK, pageAsBuilt, portalDigest, type PortalResponse } from '@wardkeep/protocol/internal';
 import { ROOT } from '#scripts/processes.mjs';
 import { listFiles } from '#scripts/stamp.mjs';
+import { readPortal } from '../../apps/cli/src/portal/portal-folder.js';
+import { servePortal } from '../../apps/cli/src/portal/serve-portal.js';
 import { firstLoad } from './harness/first-load.js';
 
 /** Bytes after gzip: the measured size plus a fifth (docs/adr/devices.md#size-limits-only-catch-accidents). */
@@ -35,6 +37,49 @@ it("keeps the portal's first load, with its worker, within its limit", () => {
   expect([...sizes.values()].reduce((a, b) => a + b, 0)).toBeLessThan(PORTAL_LIMIT);
 });
 
+describe("the app's folder", () => {
+  const folder = join(ROOT, 'apps/portal/dist');
+  const read = (path: string): string => readFileSync(join(folder, path), 'utf8');
+  /** The headers that `_headers` gives a path, with their names in lower case. */
+  const headersOf = (path: string): Record<string, string> => {
+    const rules = read('_headers')
+      .trim()
+      .split('\n\n')
+      .map((rule) => rule.split('\n'));
+    const lines = rules.flatMap(([pattern = '', ...rest]) => (path.startsWith(pattern.slice(0, -1)) ? rest : []));
+    return Object.fromEntries(new Headers(lines.map((line) => line.trim().split(/: (.*)/, 2) as [string, string])));
+  };
+
+  it('lists every file that a host serves, and their digest', async () => {
+    const { digest, files } = JSON.parse(read('build.json')) as PortalResponse;
+    const unlisted = listFiles(folder, ['.']).filter((name) => !files.some(({ path }) => path === name));
+    expect([unlisted.sort(), digest]).toEqual([['_headers', 'build.json'], (await readPortal(folder)).digest]);
+  });
+
+  it('names the app, and has the policy of its headers before the first file that it loads', () => {
+    const page = read('index.html');
+    expect(page).toContain('<meta name="application-name" content="Wardkeep" />');
+    const head = page.slice(0, page.search(/<link|<script/));
+    const policy = /http-equiv="Content-Security-Policy" content="([^"]*)"/.exec(head)?.[1];
+    expect(`${policy}; frame-ancestors 'none'`).toBe(headersOf('/')['content-security-policy']);
+    expect(policy).not.toMatch(/nonce|unsafe-inline/);
+  });
+
+  it('gets the headers of _headers from npm run portal', async () => {
+    const portal = await readPortal(folder);
+    const served = await servePortal(portal, 0);
+    try {
+      for (const { path } of portal.files) {
+        const { headers } = await fetch(served.url + path, { method: 'HEAD' });
+        const sent = [...headers].filter(([name]) => !/^(connection|content-type|date|keep-alive)$/.test(name));
+        expect(Object.fromEntries(sent)).toEqual(headersOf(`/${path}`));
+      }
+    } finally {
+      await served.close();
+    }
+  });
+});
+
 describe.each(APPS)('when apps/%s is built', (app) => {
   const folder = join(ROOT, 'apps', app, 'dist');
 
@@ -57,7 +102,7 @@ describe.each(APPS)('when apps/%s is built', (app) => {
 
   it('has no inline script, style or event handler, which the CSP forbids', () => {
     const page = readFileSync(join(folder, 'index.html'), 'utf8');
-    expect(page).toContain('content="__NONCE__"');
+    expect(page.includes('content="__NONCE__"')).toBe(app !== 'portal');
     expect(page.match(/<script(?![^>]*\ssrc=)|<style|\sstyle=|\son[a-z]+=/g)).toBeNull();
   });
 

@@ -1,5 +1,6 @@
-import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { listBuild } from '#scripts/list-build.mjs';
 import { ROOT } from '#scripts/processes.mjs';
 
 /** Where the crypto package passes the cost to hash-wasm, after minification. */
@@ -7,7 +8,7 @@ const COST = /iterations:([\w$]+)\.passes,parallelism:\1\.parallelism,memorySize
 /** The cost of `argon2-light.mjs`. */
 const LIGHT_COST = 'iterations:1,parallelism:1,memorySize:8';
 
-/** Copies the built portal and lowers the cost of its Argon2id. Every other byte stays as it was built. */
+/** Copies the built portal and lowers the cost of its Argon2id. Only that script and its digests change. */
 export function copyLightPortal(folder) {
   cpSync(join(ROOT, 'apps/portal/dist'), folder, { recursive: true });
   const scripts = readdirSync(join(folder, 'assets'))
@@ -15,4 +16,5 @@ export function copyLightPortal(folder) {
     .filter((path) => COST.test(readFileSync(path, 'utf8')));
   if (scripts.length === 0) throw new Error(`no script of the built portal matches ${COST}`);
   for (const path of scripts) writeFileSync(path, readFileSync(path, 'utf8').replace(COST, LIGHT_COST));
+  if (existsSync(join(folder, 'build.json'))) listBuild(folder);
 }

@@ -7,7 +7,6 @@ import { ROOT } from '#scripts/processes.mjs';
 import { isStepOfWrapper } from '#scripts/test/jest.mjs';
 import { useInstalledPrerequisites } from '#scripts/test/prerequisites.mjs';
 import { suiteOfFiles } from '#scripts/test/suites.mjs';
-import { copyLightPortal } from './light-portal.mjs';
 import { makeScratchFolder } from './scratch-folder.mjs';
 
 /* The environment of each Jest project. The runner sets it up, so a spec runs alike under `npm test`, `npx jest` and an editor. */
@@ -41,7 +40,9 @@ const SET_UPS = {
     process.env['WARDKEEP_TEST_APP'] = join(ROOT, 'test/e2e/harness/small-portal');
   },
   /** Gives guardians and the app the cheap Argon2id that the tests have. `useRealArgon2` undoes this for one file. */
-  browser(scratch) {
+  async browser(scratch) {
+    // It needs the build, which may not have existed when this file was loaded.
+    const { copyLightPortal } = await import('./light-portal.mjs');
     const app = join(scratch, 'light-portal');
     copyLightPortal(app);
     process.env['WARDKEEP_TEST_APP'] = app;

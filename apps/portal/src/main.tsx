@@ -28,6 +28,7 @@ async function start(root: HTMLElement): Promise<void> {
     </AppProviders>,
   );
   await preload(messages);
+  await (await import('./offline-copy/kept-portal.js')).keepBuild(queries);
 }
 
 const root = document.getElementById('root');

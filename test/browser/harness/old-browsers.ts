@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import type { BrowserName, CompatData, Identifier } from '@mdn/browser-compat-data';
 import browserslist from 'browserslist';
 import type { BrowserContext } from 'playwright-core';
+import { listBuild } from '#scripts/list-build.mjs';
 import { ROOT } from '#scripts/processes.mjs';
 
 const { api, javascript } = createRequire(import.meta.url)('@mdn/browser-compat-data') as CompatData;
@@ -95,5 +96,6 @@ export function copyWithOldWorker(portal: string): string {
     const path = join(folder, 'assets', name);
     writeFileSync(path, removalScript() + readFileSync(path, 'utf8'));
   }
+  listBuild(folder);
   return folder;
 }

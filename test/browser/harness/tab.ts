@@ -25,6 +25,15 @@ function stopAnimations(): void {
   document.adoptedStyleSheets.push(sheet);
 }
 
+/** Runs in a page. A stored build would cost every test time, and hide its files from `route`. Other workers are unaffected. */
+function storeNoBuild(): void {
+  const { serviceWorker } = navigator as Partial<Navigator>;
+  if (serviceWorker === undefined) return;
+  const register = serviceWorker.register.bind(serviceWorker);
+  serviceWorker.register = (url, options) =>
+    String(url).endsWith('offline-worker.js') ? Promise.reject(new Error('not in this test')) : register(url, options);
+}
+
 /** A browser of one person, in which every page is watched: what it complains about fails the test. */
 export class Person {
   /** Errors of console and scripts, and violations of the content security policy. */
@@ -38,7 +47,7 @@ export class Person {
    * Opens a browser with nothing in it.
    *
    * @param browser - the running one
-   * @param options - size, colours, language
+   * @param options - size, colours, language. The app is stored on the device only with `serviceWorkers: 'allow'`
    */
   static async with(browser: Browser, options: BrowserContextOptions = {}): Promise<Person> {
     // Without a graphics card, every frame of a transition is painted by the processor.
@@ -46,6 +55,7 @@ export class Person {
     const context = await browser.newContext({ ...defaults, ...options });
     context.setDefaultTimeout(TIMEOUT_MS);
     await context.addInitScript(stopAnimations);
+    if (options.serviceWorkers === undefined) await context.addInitScript(storeNoBuild);
     const person = new Person(context);
     context.on('console', (message) => {
       if (message.type() === 'error' && !message.text().startsWith(NETWORK)) {

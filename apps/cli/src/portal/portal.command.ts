@@ -1,7 +1,6 @@
 import type { Command } from 'commander';
 import { once } from 'node:events';
 import { z } from 'zod';
-import { PORTAL_PATH } from '@wardkeep/protocol/internal';
 import { defineCommand, wholeNumber, type Session } from '../command/define-command.js';
 import { OWN_PORTAL, readPortal } from './portal-folder.js';
 import { servePortal } from './serve-portal.js';
@@ -20,12 +19,13 @@ export function addPortalCommands(program: Command, session: Session): void {
   defineCommand(group, session, {
     usage: 'serve',
     summary: 'serve the portal on localhost, in the foreground',
-    help: `Compare the digest with the one in an owner's kit, or with those of several guardians (GET ${PORTAL_PATH}).`,
+    help: "Compare the digest with the one in an owner's kit, or with build.json at the app's home.",
     options: { ...FOLDER_OPTION, '--port <port>': `port on 127.0.0.1 (default: ${String(PORT)})` },
     schema: z.strictObject({ folder: folderField, port: wholeNumber(0, 65_535).default(PORT) }),
     async run({ options: { folder, port }, signal, report }) {
-      const { digest, ...portal } = await readPortal(folder);
-      const served = await servePortal({ digest, ...portal }, port);
+      const portal = await readPortal(folder);
+      const { digest } = portal;
+      const served = await servePortal(portal, port);
       report({
         json: { url: served.url, digest, folder: portal.folder },
         text: [`The portal is at ${served.url}. Ctrl-C stops it.`, `Digest: ${digest}`],
@@ -39,7 +39,7 @@ export function addPortalCommands(program: Command, session: Session): void {
   defineCommand(group, session, {
     usage: 'digest',
     summary: "print the digest of the portal's files",
-    help: 'Equivalent, inside the folder: find * -type f | LC_ALL=C sort | xargs sha256sum | sha256sum',
+    help: 'Equivalent, inside the folder: find * -type f ! -name build.json ! -name _headers | LC_ALL=C sort | xargs sha256sum | sha256sum',
     options: FOLDER_OPTION,
     schema: z.strictObject({ folder: folderField }),
     async run({ options: { folder } }) {

@@ -13,8 +13,11 @@ let folder: string;
 beforeEach(async () => {
   folder = await mkdtemp(join(tmpdir(), 'wardkeep-portal-'));
   await mkdir(join(folder, 'assets'));
-  await writeFile(join(folder, 'index.html'), '<meta name="csp-nonce" content="__NONCE__">');
+  await writeFile(join(folder, 'index.html'), '<title>Wardkeep</title>');
   await writeFile(join(folder, 'assets/main.js'), 'export {};');
+  await writeFile(join(folder, '_headers'), '/*');
+  const { digest, files } = await readPortal(folder);
+  await writeFile(join(folder, 'build.json'), JSON.stringify({ digest, files }));
 });
 afterEach(() => rm(folder, { recursive: true, force: true }));
 
@@ -28,7 +31,7 @@ const run = (...argv: string[]) => runWith(new AbortController().signal, ...argv
 describe('when a person computes the digest of a portal', () => {
   it('matches the digest from find, sort and sha256sum', async () => {
     const { answer } = await run('portal', 'digest', '--folder', folder);
-    const shell = 'find * -type f | LC_ALL=C sort | xargs sha256sum | sha256sum';
+    const shell = 'find * -type f ! -name build.json ! -name _headers | LC_ALL=C sort | xargs sha256sum | sha256sum';
     expect(answer.digest).toBe(execFileSync('sh', ['-c', shell], { cwd: folder, encoding: 'utf8' }).slice(0, 64));
   });
 
@@ -47,6 +50,30 @@ describe('when a person computes the digest of a portal', () => {
     await spoil();
     expect(await run('portal', 'digest', '--folder', folder)).toMatchObject({ exitCode: 2, answer: { code } });
   });
+
+  it.each([
+    ['assets/main.js was changed', () => writeFile(join(folder, 'assets/main.js'), 'other()')],
+    ['assets/main.js was changed, added or removed', () => rm(join(folder, 'assets/main.js'))],
+    ['extra.js was changed, added', () => writeFile(join(folder, 'extra.js'), '')],
+    ['build.json is not a list', () => writeFile(join(folder, 'build.json'), '[]')],
+    [
+      'build.json has another digest',
+      async () => {
+        const { files } = await readPortal(folder);
+        await writeFile(join(folder, 'build.json'), JSON.stringify({ digest: '0'.repeat(64), files }));
+      },
+    ],
+  ])('refuses a folder in which %s', async (reason, spoil) => {
+    await spoil();
+    const error = { code: 'FILE_INVALID', message: expect.stringContaining(reason) };
+    await expect(readPortal(folder)).rejects.toMatchObject(error);
+  });
+
+  it('lists a folder that has no build.json', async () => {
+    const { digest, files } = await readPortal(folder);
+    await rm(join(folder, 'build.json'));
+    expect(JSON.parse(String((await readPortal(folder)).contents.get('build.json')))).toEqual({ digest, files });
+  });
 });
 
 describe('when the portal is served from this machine', () => {
@@ -58,15 +85,12 @@ describe('when the portal is served from this machine', () => {
 
   const get = (path: string, init?: RequestInit) => fetch(new URL(path, served.url), { redirect: 'manual', ...init });
 
-  it('sends each page with a fresh nonce, and a CSP that allows connections to guardians', async () => {
-    const pages = await Promise.all([get('/'), get('/index.html')]);
-    const bodies = await Promise.all(pages.map((page) => page.text()));
-    expect(bodies[0]).not.toBe(bodies[1]);
-    const nonce = /content="([\w-]{22})"/.exec(bodies[0] ?? '')?.[1] ?? 'none';
-    const policy = pages[0]?.headers.get('content-security-policy') ?? '';
-    expect(policy).toContain(`style-src 'self' 'nonce-${nonce}'`);
+  it('sends the page as it was built, with a policy that allows connections to guardians', async () => {
+    const page = await get('/');
+    expect(await page.text()).toBe('<title>Wardkeep</title>');
+    const policy = page.headers.get('content-security-policy');
+    expect(policy).toContain("style-src 'self';");
     expect(policy).toContain("connect-src 'self' https: http://127.0.0.1:* http://localhost:*;");
-    expect(pages[0]?.headers.get('x-content-type-options')).toBe('nosniff');
   });
 
   it('serves what was hashed, even after somebody has changed the folder', async () => {
@@ -78,14 +102,14 @@ describe('when the portal is served from this machine', () => {
     ]);
   });
 
-  it('serves the digest at /v1/portal, as nodes do', async () => {
+  it.each(['/build.json', '/v1/portal'])('serves the digest at %s', async (path) => {
     const { digest, files } = await readPortal(folder);
-    const answer = await get('/v1/portal');
+    const answer = await get(path);
     expect([answer.headers.get('content-type'), await answer.json()]).toEqual(['application/json', { digest, files }]);
   });
 
   it('responds with 404 to unknown paths and path traversal, and with 405 to POST', async () => {
-    for (const path of ['/nothing.js', '/assets', '/..%2f..%2fetc/passwd', '/%2e%2e/%2e%2e/etc/passwd']) {
+    for (const path of ['/nothing.js', '/_headers', '/assets', '/..%2f..%2fetc/passwd', '/%2e%2e/%2e%2e/etc/passwd']) {
       expect((await get(path)).status).toBe(404);
     }
     expect((await get('/', { method: 'POST' })).status).toBe(405);

@@ -1,35 +1,17 @@
-import { randomBytes } from 'node:crypto';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { ANY_GUARDIAN, NONCE_MARK, pagePolicy, PORTAL_PATH } from '@wardkeep/protocol/internal';
+import { BUILD_LIST_FILE, mediaTypeOf, PORTAL_PATH, siteHeaders } from '@wardkeep/protocol/internal';
 import { CliError } from '../command/cli-error.js';
 import { codeOf } from '../input/file-error.js';
 import type { PortalFolder } from './portal-folder.js';
 
 const HOST = '127.0.0.1';
 
-const TYPES: Readonly<Record<string, string>> = {
-  css: 'text/css; charset=utf-8',
-  html: 'text/html; charset=utf-8',
-  js: 'text/javascript; charset=utf-8',
-  json: 'application/json',
-  png: 'image/png',
-  svg: 'image/svg+xml',
-  txt: 'text/plain; charset=utf-8',
-  wasm: 'application/wasm',
-  webmanifest: 'application/manifest+json',
-  woff2: 'font/woff2',
-};
-
-const HEADERS = {
-  'Cache-Control': 'no-store',
-  'Cross-Origin-Opener-Policy': 'same-origin',
-  'Cross-Origin-Resource-Policy': 'same-origin',
-  'Permissions-Policy': 'camera=(self), microphone=(), geolocation=(), payment=(), usb=()',
-  'Referrer-Policy': 'no-referrer',
-  'X-Content-Type-Options': 'nosniff',
-  'X-Frame-Options': 'DENY',
-};
+/** Paths that are not a file's name. Copies kept by `worker.js` look for their update at `PORTAL_PATH`, and nowhere else. */
+const ALIASES = new Map([
+  ['/', 'index.html'],
+  [PORTAL_PATH, BUILD_LIST_FILE],
+]);
 
 export interface ServedPortal {
   readonly url: string;
@@ -37,7 +19,7 @@ export interface ServedPortal {
 }
 
 /**
- * Serves a portal on loopback, with the same headers as a node.
+ * Serves a portal on loopback, with the headers that its `_headers` asks of a host.
  *
  * @param port - 0 for any. Browser storage is tied to the port, so callers should keep it fixed
  * @throws CliError PORT_IN_USE; USAGE for a privileged port
@@ -84,8 +66,7 @@ function toListenError(port: number, cause: Error): Error {
 
 function respond(portal: PortalFolder, port: number, request: IncomingMessage, response: ServerResponse): void {
   const { pathname } = new URL(request.url ?? '/', 'http://portal.invalid');
-  const nonce = randomBytes(16).toString('base64url');
-  const headers = { ...HEADERS, 'Content-Security-Policy': pagePolicy({ nonce, origins: ANY_GUARDIAN }) };
+  const headers = siteHeaders()[''];
   const { host } = request.headers;
   if (host === `localhost:${String(port)}`) {
     // Browser storage is per origin, so redirect to a single one.
@@ -97,20 +78,14 @@ function respond(portal: PortalFolder, port: number, request: IncomingMessage, r
     response.writeHead(421, headers).end();
     return;
   }
-  if (pathname === PORTAL_PATH && request.method === 'GET') {
-    // The same response as a node's. The owner's kit prints the digest.
-    const { digest, files } = portal;
-    response.writeHead(200, { ...headers, 'Content-Type': 'application/json' }).end(JSON.stringify({ digest, files }));
-    return;
-  }
-  const path = pathname === '/' ? 'index.html' : pathname.slice(1);
+  const path = ALIASES.get(pathname) ?? pathname.slice(1);
   const bytes = portal.contents.get(path);
   const isRead = request.method === 'GET' || request.method === 'HEAD';
   if (bytes === undefined || !isRead) {
     response.writeHead(isRead ? 404 : 405, headers).end();
     return;
   }
-  const type = TYPES[path.slice(path.lastIndexOf('.') + 1)] ?? 'application/octet-stream';
-  const body = path.endsWith('.html') ? bytes.toString('utf8').replaceAll(NONCE_MARK, nonce) : bytes;
-  response.writeHead(200, { ...headers, 'Content-Type': type }).end(request.method === 'HEAD' ? undefined : body);
+  const rules = Object.entries(siteHeaders()).filter(([prefix]) => path.startsWith(prefix));
+  const own = Object.fromEntries(rules.flatMap(([, each]) => Object.entries(each)));
+  response.writeHead(200, { ...own, 'Content-Type': mediaTypeOf(path) }).end(bytes);
 }

@@ -1,10 +1,8 @@
 import { ColorSchemeSwitch, Icon, LanguageSwitch, Boundary } from '@wardkeep/ui';
-import { lazy, type ReactNode, useEffect, useRef } from 'react';
+import { type ReactNode, useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, NavigationType, useLocation, useNavigationType } from 'react-router';
-import { isInstalled, isKept } from './installed.js';
-
-const Kept = lazy(() => import('../offline-copy/kept.js'));
+import { holdBuild } from '../offline-copy/build-in-use.js';
 
 export function Frame({ children }: { readonly children: ReactNode }): React.JSX.Element {
   const { t } = useTranslation();
@@ -18,6 +16,7 @@ export function Frame({ children }: { readonly children: ReactNode }): React.JSX
     if (!isSame) window.scrollTo(0, 0);
     shown.current = { place, pathname };
   }, [place, pathname, isReplaced]);
+  useEffect(holdBuild, []);
   return (
     <>
       <button
@@ -36,11 +35,6 @@ export function Frame({ children }: { readonly children: ReactNode }): React.JSX
         <ColorSchemeSwitch />
       </header>
       <main className="portal-main" id="content">
-        {isKept || isInstalled ? (
-          <Boundary>
-            <Kept part="notice" />
-          </Boundary>
-        ) : null}
         <Boundary resetKey={place}>{children}</Boundary>
       </main>
     </>

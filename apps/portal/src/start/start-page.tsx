@@ -10,7 +10,6 @@ import { MAIN_ACTIONS } from './main-actions.js';
 import { routeOf } from './task-route.js';
 
 // Loaded only for a device that needs them, to keep a new visitor's first load small.
-const Kept = lazy(() => import('../offline-copy/kept.js'));
 const DeviceAlerts = lazy(() => import('./device-alerts.js'));
 const PendingActs = lazy(async () => ({ default: (await import('../backups/notices/pending-acts.js')).PendingActs }));
 const RecoveryLink = lazy(() => import('./recovery-link.js'));
@@ -50,7 +49,6 @@ export function StartPage(): React.JSX.Element {
   const { t } = useTranslation();
   const now = useNow();
   const overview = useOverview();
-  const [isCopyShown, setCopyShown] = useState(false);
   const steps = overview.data === undefined ? [] : listTasks(overview.data, now);
   const due = steps.filter(({ kind }) => kind !== 'restored').length;
   const { backups = [], claims = [], joins = [] } = overview.data ?? {};
@@ -100,18 +98,13 @@ export function StartPage(): React.JSX.Element {
       <Anchor component={Link} to="/move" className="portal-link">
         {t('start.move')}
       </Anchor>
-      <details className="ward-details" onToggle={({ currentTarget }) => setCopyShown(currentTarget.open)}>
+      <details className="ward-details">
         <summary>{t('start.copyTitle')}</summary>
         <Stack gap="sm">
           <Text size="sm">{t('start.copyText', { host: window.location.host })}</Text>
           <Text size="sm" className="ward-mono">
             {t('start.copyCommand')}
           </Text>
-          {isCopyShown ? (
-            <Boundary>
-              <Kept part="choice" />
-            </Boundary>
-          ) : null}
         </Stack>
       </details>
     </Page>

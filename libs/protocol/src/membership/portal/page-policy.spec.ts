@@ -12,6 +12,10 @@ describe("the portal's Content Security Policy", () => {
     expect(policy).not.toMatch(/unsafe-inline|'unsafe-eval'|\*/);
   });
 
+  it('allows only stylesheets on a page without a nonce', () => {
+    expect(pagePolicy({ origins: [] })).toContain("; style-src 'self';");
+  });
+
   it('allows connections only to its own origin and the guardians', () => {
     expect(rules.get('connect-src')).toEqual(["'self'", 'https://one.example', 'https://two.example']);
   });

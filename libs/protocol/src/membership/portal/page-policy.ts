@@ -5,8 +5,8 @@ export const NONCE_MARK = '__NONCE__';
 export const ANY_GUARDIAN: readonly string[] = ['https:', 'http://127.0.0.1:*', 'http://localhost:*'];
 
 interface PageRights {
-  /** Nonce for styles that a library generates at run time. Must be fresh for every response. */
-  readonly nonce: string;
+  /** Nonce for styles that a library generates at run time. Must be fresh for every response, so a static page has none. */
+  readonly nonce?: string;
   /** CSP sources that the page may connect to, besides its own origin. */
   readonly origins: readonly string[];
 }
@@ -19,7 +19,7 @@ export function pagePolicy({ nonce, origins }: PageRights): string {
   return [
     "default-src 'none'",
     "script-src 'self' 'wasm-unsafe-eval'",
-    `style-src 'self' 'nonce-${nonce}'`,
+    nonce === undefined ? "style-src 'self'" : `style-src 'self' 'nonce-${nonce}'`,
     "img-src 'self' data: blob:",
     "font-src 'self'",
     ['connect-src', "'self'", ...origins].join(' '),

@@ -1,4 +1,4 @@
-/** A digest over all portal files, for comparing the copies that guardians serve. */
+/** A digest over all portal files, for comparing copies of one build. */
 import { encodeHex, sha256, utf8 } from '@wardkeep/crypto/internal';
 import { ProtocolError } from '../../errors.js';
 import * as z from 'zod';
@@ -21,7 +21,7 @@ export const portalFiles = z.array(portalFile).min(1).max(PORTAL_MAXIMUM_FILES);
 
 /**
  * Computes the portal digest: SHA-256 over the files' `sha256sum` lines, sorted by path. To reproduce it without this
- * software, run `find * -type f | LC_ALL=C sort | xargs sha256sum | sha256sum` in the folder.
+ * software, run `find * -type f ! -name build.json ! -name _headers | LC_ALL=C sort | xargs sha256sum | sha256sum` in the folder.
  *
  * @param files - every file of the folder, in any order
  * @returns 64 hexadecimal digits
