@@ -24,6 +24,8 @@ interface Device {
 }
 
 const API_PATH = /^\/admin\/v1\//;
+/** The app refuses a frame, and a build that it has stored would lack the playground's scripts. */
+const FRAMED = 'window.parent = window; delete Navigator.prototype.serviceWorker; ';
 const START_PAGE = '<!doctype html><title>Starting</title><script type="module" src="start.js"></script>';
 
 export function deviceProxy({ target, pages, playground, setup, onReport, scripts, clock }: Device): Handler {
@@ -34,7 +36,8 @@ export function deviceProxy({ target, pages, playground, setup, onReport, script
     const { url: path = '/', method } = request;
     if (path === '/playground/start') return reply(response, 'text/html', START_PAGE);
     if (path === '/playground/start.js') return reply(response, 'text/javascript', scripts.start);
-    if (path === '/playground/device.js') return reply(response, 'text/javascript', shiftTime() + scripts.device);
+    if (path === '/playground/device.js')
+      return reply(response, 'text/javascript', FRAMED + shiftTime() + scripts.device);
     if (path === '/playground/setup') {
       const found = setup();
       if (found === undefined) return reply(response, 'text/plain', 'The owner has not enrolled yet.', 404);

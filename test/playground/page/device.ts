@@ -23,7 +23,7 @@ function fill(answers: DeviceSetup['answers']): void {
 void fetchSetup().then(({ answers }) => {
   const onChange = (): void => {
     fill(answers);
-    parent.postMessage(location.hash, '*');
+    top?.postMessage(location.hash, '*');
   };
   new MutationObserver(onChange).observe(document, { childList: true, subtree: true });
   onChange();
