@@ -1,7 +1,7 @@
 // @tier full
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { openClaim, recover, type ClientContext } from '@wardkeep/client/internal';
-import type { IdentityInput } from '@wardkeep/protocol/internal';
+import { appLink, type IdentityInput } from '@wardkeep/protocol/internal';
 import type { Browser, Page } from 'playwright-core';
 import { joinedDevice, newIdentity, untilKnown, untilReleasable } from '../e2e/support/claims/index.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
@@ -156,8 +156,8 @@ describe('when heirs claim the inheritance of a living owner', () => {
   it("shows the guardians' contacts on a device that lacks the owner key", async () => {
     const stranger = await Person.with(browser);
     people.push(stranger);
-    page = await stranger.open(`${federation.home}/#/backups`);
-    await expectText('Is someone claiming your backup?');
+    page = await stranger.open(appLink(federation.home, '/backups', federation.plainInvite()));
+    await expectText('Were you warned of a claim that is not yours?');
     await expectText('call Guardian 1');
     await look('notice-elsewhere');
   });

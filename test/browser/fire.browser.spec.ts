@@ -298,13 +298,14 @@ describeWith(['rclone'], 'when every node of a 3-of-4 federation burns, and one 
   );
 
   it(
-    'takes an old kit and an old letter on the newcomer’s page',
+    'takes an old kit and an old letter with the newcomer’s address',
     async () => {
       const people = [await Person.with(browser), await Person.with(browser)] as const;
-      const kit = await openKit(people[0], dora.url, kitCode(invite, owner.identity));
+      const entry = { home: federation.home, via: dora.url };
+      const kit = await openKit(people[0], kitCode(invite, owner.identity), entry);
       await kit.getByRole('button', { name: 'Start recovery' }).click();
       await expect(kit.getByRole('heading', { name: 'Call your guardians' })).toBeVisible();
-      const letter = await openLetter(people[1], dora.url, letterCode(invite, DEAD, HEIR));
+      const letter = await openLetter(people[1], letterCode(invite, DEAD, HEIR), entry);
       await typeHeir(letter, HEIR);
       await letter.getByRole('button', { name: 'Send claim' }).click();
       await letter.getByText('Call one guardian by').or(letter.getByRole('alert')).first().waitFor();

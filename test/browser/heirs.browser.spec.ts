@@ -272,7 +272,7 @@ describe('when a beneficiary has a letter for a seed and a will', () => {
   const phrase = generateSecretPhrase();
   const DAY_SECONDS = 86_400;
 
-  /** Prints the owner's letter in the portal, and returns the link in its QR code. */
+  /** Prints the owner's letter in the app, and returns its code as a link. */
   async function scanLetter(device: ClientContext): Promise<string> {
     const owner = await Person.with(browser);
     const printing = await importDeviceState(owner, url(), device);
@@ -284,7 +284,7 @@ describe('when a beneficiary has a letter for a seed and a will', () => {
     await printing.getByText('Correct your name or date of birth').waitFor();
     const code = await scanCode(printing.getByRole('article').getByRole('img'));
     await owner.context.close();
-    // Without HTTPS the QR code holds only the end of the link. The links spec scans a whole one.
+    // Stands in for the heir's scan inside the app.
     return `${url()}/#/letter/${code}`;
   }
 

@@ -124,6 +124,8 @@ describe('when an owner leaves two items to one person, and one of them to anoth
     ]);
     expect(first).toContain('Never tell anyone the secret phrase');
     expect(first).toContain(await page.evaluate(() => new Date().toLocaleDateString('en', { dateStyle: 'medium' })));
+    expect(first.match(/http\S+/g)).toEqual([federation.home]);
+    expect(first).toContain('confirm this address with two guardians');
     expect(first).not.toMatch(/Savings|Boathouse/);
     expect(await pagesOn(page)).toEqual([2, 2]);
     await reviewer.look(page, 'letters');
@@ -188,9 +190,9 @@ describe('when a federation has 50 guardians with long names', () => {
     await expect(sheets().getByText(more)).toBeVisible();
     expect(await pagesOn(page)).toEqual([1, 1]);
     expect(await sheets().getByRole('row').count()).toBeGreaterThanOrEqual(3);
-    const link = await scanPrint();
-    expect(link).toMatch(/^https:\/\/guardian-1\.federation\.example\/#/);
-    expect(parsePaperCode(link)).toMatchObject({ kind, owner: OWNER });
+    const code = await scanPrint();
+    expect(code).toMatch(/^WK1[A-Z\d]+$/);
+    expect(parsePaperCode(code)).toMatchObject({ kind, owner: OWNER });
   });
 });
 

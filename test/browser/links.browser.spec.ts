@@ -82,7 +82,7 @@ afterAll(async () => {
 }, 30_000);
 
 describe('when an invite is scanned', () => {
-  it('links to the portal of the guardian that created it', async () => {
+  it('links to the home', async () => {
     const page = await signIn(await newPerson(), federation.at(1), '/invites');
     await page.getByRole('button', { name: 'Create invite' }).click();
     invite = await scan(page, 'QR code of the invite');
@@ -113,18 +113,23 @@ describe('when an invite is scanned', () => {
 });
 
 describe("when an owner's kit is scanned", () => {
-  it('links to the portal that created the kit', async () => {
+  it('has the bare code, beside the address of the home', async () => {
     await passWelcome(protecting, IDENTITY);
     await typeNote(protecting, 'the key of the boat is under the third stone');
     await typeMemorable(protecting, 'the blue boat at Arosa sank in a dry winter');
     await protecting.getByRole('button', { name: 'Protect it now' }).click();
     await continueToKit(protecting);
     kit = await scan(protecting, 'Code that finds your guardians');
-    expect(kit).toMatch(new RegExp(`^${federation.home}/#wk1`));
+    expect(kit).toMatch(/^WK1[A-Z\d]+$/);
+    expect((await protecting.getByRole('article').innerText()).match(/http\S+/g)).toEqual([federation.home]);
   });
 
   it("starts a recovery with the enrolled name filled in, and shows the claim's QR code", async () => {
-    const page = await (await newPerson()).open(kit);
+    const person = await newPerson();
+    const page = await person.open(`${federation.home}/#/recover`);
+    // As on an old kit. The app only reads the code, so the last test finds no request to this host.
+    await field(page).fill(`https://retired.example/#${kit.toLowerCase()}`);
+    await clickContinue(page);
     await heading(page, 'Recover your own backup');
     expect(await page.getByLabel('Given names').inputValue()).toBe(IDENTITY.givenNames);
     await page.getByRole('checkbox', { name: /fingerprint|matches/ }).check();
@@ -133,7 +138,7 @@ describe("when an owner's kit is scanned", () => {
     words = await wordsOn(page, 'Verification words');
     await page.getByText('Show QR code').click();
     claim = await scan(page, 'QR code of your claim');
-    expect(claim).toMatch(new RegExp(`^${federation.home}/#wc1`));
+    expect(claim).toMatch(new RegExp(`^${federation.home}/#wc1\\w+\\?guardians=wk1`));
     await reviewer.look(page, 'claim-code');
   });
 });
@@ -185,12 +190,20 @@ describe("when a claim's QR code is scanned", () => {
     const page = await (await newPerson()).open(claim);
     await heading(page, "Someone else's claim");
     expect(await wordsOn(page, 'Verification words')).toEqual(words);
-    expect(await historyOf(page)).not.toContain('wc1');
+    expect(await historyOf(page)).not.toMatch(/w[ck]1/);
     await reviewer.look(page, 'claim-opened');
 
     const other = `${'A'.repeat(42)}E`;
     await page.evaluate((code) => void (window.location.hash = code), encodeClaimCode(other));
     await expect(page.getByText(verificationWords(other).join(''))).toBeVisible();
+  });
+
+  it('offers an heir the guardians in the link, whose words he must compare', async () => {
+    const page = await (await newPerson()).open(claim);
+    await page.getByRole('link', { name: 'Join this claim' }).click();
+    await page.getByRole('button', { name: 'Look up the guardians in your link' }).click();
+    await heading(page, 'Check the guardians');
+    expect(await page.getByRole('button', { name: 'Continue' }).isDisabled()).toBe(true);
   });
 
   it('opens the case in the admin app', async () => {

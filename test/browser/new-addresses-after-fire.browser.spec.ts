@@ -3,8 +3,8 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { once } from 'node:events';
 import { createServer, type Socket } from 'node:net';
-import { fileURLToPath } from 'node:url';
 import type { ClientContext } from '@wardkeep/client/internal';
+import { appLink } from '@wardkeep/protocol/internal';
 import type { Browser, Page } from 'playwright-core';
 import { approveOn, caseOn, claimAs, enrolPerson, type TestClaim } from '../e2e/support/claims/index.js';
 import { destroy, rebuild, reunite, saveShareFile } from '../e2e/support/fire.js';
@@ -23,7 +23,7 @@ import { DIED, inHerLifetime } from './harness/lifetime.js';
 import {
   addOperator,
   approveHeirs,
-  goToPath,
+  guardiansAt,
   importDeviceState,
   kitCode,
   launchChromium,
@@ -37,7 +37,6 @@ import {
   showDetails,
   signIn,
 } from './harness/index.js';
-import { type ServedFolder, serveFolder } from './harness/serve-folder.js';
 
 /** The client's timeout for one request. */
 const TIMEOUT_MS = 15_000;
@@ -52,7 +51,6 @@ let recovery: TestClaim;
 let inheritance: { readonly device: ClientContext; readonly claimId: string };
 let kit: string;
 let letter: string;
-let copy: ServedFolder | undefined;
 const reviewer = new Reviewer();
 const hanging = new Set<Socket>();
 const blackHole = createServer((socket) => hanging.add(socket.on('error', () => undefined)));
@@ -61,22 +59,23 @@ const newPerson = (): Promise<Person> => Person.with(browser);
 const buttonsOf = (page: Page) => page.getByRole('main').getByRole('button').allInnerTexts();
 const restartWaits = ({ folder }: GuardianNode) => mustSucceed('guardian', 'restart-all-waits', '--dir', folder);
 
-/** Opens a screen with the keys of a device that has not heard of the fire. */
+/** Opens a link to a screen with the keys of a device that has not heard of the fire. */
 async function openWithOldKeys(device: ClientContext, path: string): Promise<Page> {
-  const page = await importDeviceState(await newPerson(), returned[1]!.url, device);
-  await goToPath(page, path);
+  const page = await importDeviceState(await newPerson(), federation.home, device);
+  await page.goto(appLink(federation.home, path, guardiansAt(kit, returned[1]!.url)));
   return page;
 }
 
 async function expectPapersToOpen({ url }: GuardianNode): Promise<void> {
-  for (const entry of ['pasted', 'linked'] as const) {
+  const entry = { home: federation.home, via: url };
+  for (const isLinked of [false, true]) {
     const begun = performance.now();
-    const page = await openKit(await newPerson(), url, kit, entry);
+    const page = await openKit(await newPerson(), kit, { ...entry, isLinked });
     expect(performance.now() - begun).toBeLessThan(TIMEOUT_MS);
     expect(await page.getByLabel('Surname').inputValue()).toBe(owner.identity.surname);
     await page.close();
   }
-  const page = await openLetter(await newPerson(), url, letter);
+  const page = await openLetter(await newPerson(), letter, entry);
   expect(await page.getByLabel('Surname').inputValue()).toBe(DEAD.surname);
   await page.close();
 }
@@ -121,7 +120,6 @@ afterAll(async () => {
   await browser?.close();
   for (const socket of hanging) socket.destroy();
   blackHole.close();
-  await copy?.close();
   await federation?.close();
   await strangers?.close();
 }, 30_000);
@@ -184,9 +182,9 @@ describe('while only one guardian has restarted all waits', () => {
 describe('a kit and a letter from before the fire', () => {
   beforeAll(() => once(blackHole.listen(federation.at(4).plan.publicPort, '127.0.0.1'), 'listening'));
 
-  it('open on a guardian’s new page', () => expectPapersToOpen(returned[0]!));
+  it('open with a guardian’s new address', () => expectPapersToOpen(returned[0]!));
 
-  it('open on the page of a newcomer who has replaced the missing guardian', async () => {
+  it('open with the address of a newcomer who has replaced the missing guardian', async () => {
     const { nodes, cards } = await startNewcomers(federation.world, ['Guardian 5']);
     const reshareId = await agreeAll(returned, { reason: 'retirement', leaving: [4], joining: cards });
     await acceptAll(nodes, reshareId);
@@ -194,20 +192,10 @@ describe('a kit and a letter from before the fire', () => {
     await expectPapersToOpen(nodes[0]!);
   }, 240_000);
 
-  it('are refused on another federation’s page, which offers no other guardians instead', async () => {
-    const page = await (await newPerson()).open(`${strangers.home}/#${kit}`);
-    await expect(page.getByText('This page belongs to other guardians')).toBeVisible();
-    expect(await buttonsOf(page)).toEqual(['Use a different code']);
-    await reviewer.look(page, 'old-paper-of-others');
-    await page.getByRole('button', { name: 'Use a different code' }).click();
-    await expect(page.getByLabel(/^Code or guardian/)).toBeVisible();
-  });
-
   it('keep their check of the guardians where an address must be asked for', async () => {
     blackHole.close();
     for (const socket of hanging) socket.destroy();
-    copy = await serveFolder(fileURLToPath(new URL('../../apps/portal/dist', import.meta.url)), []);
-    const page = await (await newPerson()).open(`${copy.url}#${kit}`);
+    const page = await (await newPerson()).open(`${federation.home}/#${kit}`);
     const address = page.getByLabel('A guardian’s current web address');
     await address.fill(strangers.at(2).url);
     expect(await buttonsOf(page)).toEqual(['Use this address', 'Try again', 'Use a different code']);

@@ -156,7 +156,7 @@ describe('when the owner moves to a new phone', () => {
     const text = await savedBy(resident);
     await look('move-saved');
     page = await (await newPerson()).open(`${federation.home}/#/backups`);
-    await expectText('No backups at this address');
+    await expectText('No backups in this browser');
     await look('backups-none');
     await page.getByRole('link', { name: 'Move your Wardkeep keys' }).click();
     const file = { name: 'wardkeep-device.txt', mimeType: 'text/plain', buffer: Buffer.from(text) };

@@ -52,8 +52,7 @@ describe('when an owner splits the kit', () => {
   const take = (buffer: Buffer | undefined): Promise<void> => choose('photo.png', buffer ?? Buffer.alloc(0));
 
   it('creates three printable sheets with QR codes and text lines', async () => {
-    const { url } = federation.at(1);
-    page = await importDeviceState(people[0]!, url, (await enrolPerson(federation)).device);
+    page = await importDeviceState(people[0]!, federation.home, (await enrolPerson(federation)).device);
     await goToPath(page, '/backups');
     await page.getByRole('link', { name: 'Recovery kit' }).click();
     await page.getByRole('link', { name: 'Split the kit into several sheets' }).click();
@@ -69,6 +68,7 @@ describe('when an owner splits the kit', () => {
       sheets.push({ codes: photos, lines });
     }
     expect(sheets).toHaveLength(3);
+    expect(await page.getByRole('article').first().innerText()).toContain(federation.home);
     await reviewInBothLanguages('kit-sheets');
   });
 

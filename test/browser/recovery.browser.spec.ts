@@ -191,13 +191,6 @@ describe('when somebody loses a device and recovers on another, all in browsers'
     await phone.close();
   });
 
-  it("explains at another guardian's address why the device shows no backups", async () => {
-    const phone = await owner.open(`${federation.home}/#/backups`);
-    await expect(phone.getByText('No backups at this address')).toBeVisible();
-    await expect(phone.getByText(`and this is ${new URL(federation.at(2).url).host}.`)).toBeVisible();
-    await phone.close();
-  });
-
   it('warns of a second claim on the start page, and vetoes it', async () => {
     const thief = await newPerson();
     const theirs = await thief.open(federation.home);

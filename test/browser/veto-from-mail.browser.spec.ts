@@ -1,12 +1,11 @@
 // @tier full
-/** An owner's key is stored under one guardian's address, and each guardian's mail links to its own. */
+/** An owner's key is stored at the app's home, to which every guardian's mail links. */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { enrol, recover } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import type { Browser, Page } from 'playwright-core';
 import { approveOn, claimAs, joinedDevice, newIdentity, untilReleasable } from '../e2e/support/claims/index.js';
 import { type GuardianNode, RunningFederation, waitFor } from '../e2e/harness/index.js';
-import { acceptAll, agreeAll, startNewcomers, untilStage } from '../e2e/harness/reshares.js';
 import { MailInbox } from '../e2e/support/mail-inbox.js';
 import {
   enterInvite,
@@ -14,7 +13,6 @@ import {
   goToPath,
   importDeviceState,
   launchChromium,
-  moveKeysTo,
   Person,
   Reviewer,
   typeMemorable,
@@ -50,7 +48,7 @@ async function look(page: Page, name: string): Promise<void> {
   expect(reviewer.faults).toEqual([]);
 }
 
-/** Her browser has her key under the address of guardian 1. */
+/** Her browser has her key at the home. */
 async function newOwner(labels = ['savings', 'spending', 'passwords']) {
   const identity = newIdentity();
   const mail = `${identity.surname.toLowerCase()}@example.org`;
@@ -71,30 +69,22 @@ async function newOwner(labels = ['savings', 'spending', 'passwords']) {
   return { identity, owner, warningFrom, page: await importDeviceState(owner, federation.home, device) };
 }
 
-describe('when an owner has her backups at the address of guardian 1', () => {
+describe('when an owner has her backups in the app', () => {
   it.each([1, 2, 3])('stops a false claim from the one warning of guardian %i', async (index) => {
     const { owner, warningFrom } = await newOwner();
     const page = await vetoFromMail(owner, await warningFrom(federation.at(index)));
-    expect([new URL(page.url()).origin, ...owner.pageErrors]).toEqual([federation.at(1).url]);
+    expect([new URL(page.url()).origin, ...owner.pageErrors]).toEqual([new URL(federation.home).origin]);
     await owner.context.close();
   });
 
-  it('passes her replaced key after a recovery at another address', async () => {
-    const { identity, owner, warningFrom } = await newOwner(['savings']);
+  it('says what is left to do once a recovery has replaced her key', async () => {
+    const { identity, owner } = await newOwner(['savings']);
     const claim = await claimAs(federation, identity, { approvedBy: [1, 2] });
     await untilReleasable(claim);
     await recover(claim.device, { memorable: MEMORABLE });
-    // Without the new key in this browser, the recovery may have been a thief's.
-    const robbed = await owner.open(`${federation.home}/#/backups`);
-    await robbed.getByRole('button', { name: 'Find my Wardkeep keys' }).click();
-    await robbed.waitForURL(`${federation.home}/#/backups?not-found`);
-    await expect(robbed.getByText('move your funds to a new wallet and call your guardians now')).toBeVisible();
-    await importDeviceState(owner, federation.home, claim.device);
-    const warning = await warningFrom(federation.at(1));
-    const passing = await owner.open(`${federation.home}/#/backups?tried=${federation.at(2).url}`);
-    await expect(passing.getByRole('button', { name: 'Stop this claim' })).toBeVisible();
-    const page = await vetoFromMail(owner, warning);
-    for (const each of [passing, page]) expect(new URL(each.url()).origin).toBe(federation.at(3).url);
+    const page = await owner.open(`${federation.home}/#/backups`);
+    await expect(page.getByText('move your funds to a new wallet and call your guardians now')).toBeVisible();
+    await expect(page.getByText('Pause the claim with the pause link')).toBeVisible();
     await owner.context.close();
   });
 
@@ -132,17 +122,6 @@ describe('when an owner has her backups at the address of guardian 1', () => {
 });
 
 describe('when a guardian is down', () => {
-  it('ends a search without keys where it began, and says what to do', async () => {
-    await federation.stopAll([3]);
-    const page = await (await Person.with(browser)).open(`${federation.home}/#/backups`);
-    await page.getByRole('button', { name: 'Find my Wardkeep keys' }).click();
-    await expect(page.getByText('No keys on the other pages that respond')).toBeVisible();
-    expect(new URL(page.url()).origin).toBe(federation.at(1).url);
-    await look(page, 'not-found');
-    await page.close();
-    await federation.startAll([3]);
-  });
-
   it.each(['the open page', 'the next visit'])(
     'says so before the secret is typed, and finishes on %s',
     async (when) => {
@@ -166,34 +145,4 @@ describe('when a guardian is down', () => {
     },
     180_000,
   );
-});
-
-describe('when her guardian leaves', () => {
-  it("leads from a newcomer's warning to the former address, and from there to a current one", async () => {
-    const { owner, warningFrom, page: before } = await newOwner(['savings']);
-    await before.close();
-    const { nodes, cards } = await startNewcomers(federation.world, ['Dora']);
-    const [dora] = nodes as [GuardianNode];
-    const staying = [federation.at(2), federation.at(3)];
-    const reshareId = await agreeAll([...staying, federation.at(1)], {
-      reason: 'retirement',
-      leaving: [1],
-      joining: cards,
-    });
-    await acceptAll(nodes, reshareId);
-    await untilStage([...staying, dora], reshareId, 'done');
-    await inbox.serve(dora);
-    const warning = await warningFrom(dora);
-    const page = await owner.open(`${dora.url}/#/backups`);
-    const former = page.getByRole('link', { name: /^Guardian 1/ });
-    await former.waitFor();
-    await look(page, 'choice');
-    await former.click();
-    await expect(page.getByRole('button', { name: 'Stop this claim' })).toBeVisible();
-    await look(page, 'left');
-    await moveKeysTo(page, federation.at(2).url, () => look(page, 'move'));
-    await federation.stopAll([1]);
-    expect(new URL((await vetoFromMail(owner, warning)).url()).origin).toBe(federation.at(2).url);
-    expect(owner.pageErrors).toEqual([]);
-  }, 240_000);
 });

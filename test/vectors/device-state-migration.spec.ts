@@ -119,7 +119,7 @@ describe('when a state of version 1 or 2 is migrated', () => {
   it.each(SCENES)('shows the same overview of %s, and leaves the store as it is', async (scene) => {
     const { device } = await deviceIn(scene);
     // The federation's terms have short waits, and outside a trial a claim waits seven days all the same.
-    const shown = JSON.stringify(overviews[scene])
+    const shown = JSON.stringify(overviews[scene], (name, value) => (name === 'formerGuardians' ? undefined : value))
       .replace('"recoveryDelaySeconds":0', '"recoveryDelaySeconds":604800')
       .replace('"inheritanceWaitingSeconds":60', '"inheritanceWaitingSeconds":604800');
     expect(JSON.parse(JSON.stringify(await client.deviceOverview(device)))).toMatchObject(JSON.parse(shown));

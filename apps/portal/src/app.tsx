@@ -5,6 +5,7 @@ import { lazy, Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Navigate, Outlet, Route, Routes } from 'react-router';
 import { ProtectPage } from './backups/enrolment/protect-page.js';
+import { LinkedAddresses } from './links/linked-addresses.js';
 import { OpenPage } from './links/open-page.js';
 import { CheckFirst } from './shell/check-first.js';
 import { Frame } from './shell/frame.js';
@@ -31,7 +32,6 @@ const LettersPage = lazy(() => import('./inheritance/plan/letters-page.js'));
 const ReviewPage = lazy(() => import('./inheritance/plan/review-page.js'));
 const PausePage = lazy(() => import('./links/pause-page.js'));
 const MovePage = lazy(() => import('./backups/move-page.js'));
-const NewAddressPage = lazy(() => import('./backups/key-address/new-address-page.js'));
 const ShowPage = lazy(() => import('./transfer/show-page.js'));
 const ScanPage = lazy(() => import('./transfer/scan-page.js'));
 const RecoverPage = lazy(() => import('./recovery/recover-page.js'));
@@ -67,6 +67,7 @@ export function App(): React.JSX.Element {
   }
   return (
     <Frame>
+      <LinkedAddresses />
       <Suspense fallback={<Waiting />}>
         <Routes>
           <Route path="/" element={<StartPage />} />
@@ -99,7 +100,6 @@ export function App(): React.JSX.Element {
               <Route path="/inheritance/:backupId/will" element={<AddItemPage isWill />} />
               <Route path="/inheritance/:backupId/phrase" element={<TestPhrasePage />} />
               <Route path="/move" element={<MovePage />} />
-              <Route path="/move/address" element={<NewAddressPage />} />
               <Route path="/move/show" element={<ShowPage />} />
               <Route path="/move/scan" element={<ScanPage />} />
               <Route path="/recover" element={<RecoverPage />} />

@@ -19,4 +19,4 @@ export { findAxeViolations } from './screens.js';
 export { dismissNotifications, findUntranslated } from './spanish.js';
 export { Reviewer } from './page-reviewer.js';
 export * from './tab.js';
-export { moveKeysTo, vetoFromMail } from './warning-steps.js';
+export { vetoFromMail } from './warning-steps.js';

@@ -1,5 +1,5 @@
-/** Kits and letters whose printed addresses may be dead, used on another page. */
-import { encodePaperCode, type IdentityInput, parseInvite } from '@wardkeep/protocol/internal';
+/** Kits and letters whose printed addresses may be dead. */
+import { appLink, encodeInvite, encodePaperCode, type IdentityInput, parseInvite } from '@wardkeep/protocol/internal';
 import type { Page } from 'playwright-core';
 import { clickContinue } from './portal-steps.js';
 import type { Person } from './tab.js';
@@ -12,13 +12,29 @@ export const kitCode = (invite: string, owner: IdentityInput): string =>
 export const letterCode = (invite: string, owner: IdentityInput, beneficiary: IdentityInput): string =>
   encodePaperCode({ kind: 'letter', invite: parseInvite(invite), owner, beneficiary });
 
-/** `pasted`: into the form, which is also where the camera puts it. `linked`: after the page's address. */
-type Entry = 'pasted' | 'linked';
+/** The `guardians` parameter of a link that names only `url`. */
+export function guardiansAt(invite: string, url: string): string {
+  const { federationId, epoch, configHash } = parseInvite(invite);
+  return encodeInvite({ federationId, epoch, configHash, guardianUrls: [url] });
+}
+
+interface Entry {
+  readonly home: string;
+  /** A current guardian's address, which a link has brought. */
+  readonly via: string;
+  /** Whether that link has the code too. If not, it is pasted into the form, which is also where the camera puts it. */
+  readonly isLinked?: boolean;
+}
 
 /** Ends with the box ticked that only a paper's own twelve words bring. Fails on an error screen. */
-async function enterPaper(person: Person, url: string, path: string, code: string, entry: Entry): Promise<Page> {
-  const page = await person.open(entry === 'linked' ? `${url}/#${code}` : `${url}/#${path}`);
-  if (entry === 'pasted') {
+async function enterPaper(
+  person: Person,
+  path: string,
+  code: string,
+  { home, via, isLinked = false }: Entry,
+): Promise<Page> {
+  const page = await person.open(appLink(home, isLinked ? code : path, guardiansAt(code, via)));
+  if (!isLinked) {
     await page.getByLabel(/^Code or guardian/).fill(code);
     await clickContinue(page);
   }
@@ -31,22 +47,22 @@ async function enterPaper(person: Person, url: string, path: string, code: strin
 }
 
 /**
- * Opens a kit on the portal at `url`, and confirms its twelve words.
+ * Opens a kit in the app, and confirms its twelve words.
  *
  * @param code - from {@link kitCode}, or scanned from a printed kit
  * @returns the tab, on "Recover your own backup", where "Start recovery" comes next
  */
-export const openKit = (person: Person, url: string, code: string, entry: Entry = 'pasted'): Promise<Page> =>
-  enterPaper(person, url, '/recover', code, entry);
+export const openKit = (person: Person, code: string, entry: Entry): Promise<Page> =>
+  enterPaper(person, '/recover', code, entry);
 
 /**
- * Opens a letter on the portal at `url`, and confirms its twelve words.
+ * Opens a letter in the app, and confirms its twelve words.
  *
  * @param code - from {@link letterCode}, or scanned from a printed letter
  * @returns the tab, on the form that follows "Check the guardians"
  */
-export async function openLetter(person: Person, url: string, code: string, entry: Entry = 'pasted'): Promise<Page> {
-  const page = await enterPaper(person, url, '/heirs', code, entry);
+export async function openLetter(person: Person, code: string, entry: Entry): Promise<Page> {
+  const page = await enterPaper(person, '/heirs', code, entry);
   await clickContinue(page);
   await page.getByRole('heading', { name: 'Check the guardians' }).waitFor({ state: 'detached' });
   return page;

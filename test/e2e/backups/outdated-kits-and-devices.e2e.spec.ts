@@ -123,7 +123,7 @@ it('opens a claim with the code or fingerprint of an old paper, and rejects a wr
   const { federationId } = federation.proposal;
   expect(await open('a', federation.plainInvite(), '--address', url)).toMatchObject({ federationId });
   const letter = { kind: 'letter', invite: parseInvite(federation.plainInvite()), owner: owner.identity } as const;
-  const { scanned } = printableCode(letter, 'https://retired.example');
+  const scanned = `https://retired.example/#/letter/${printableCode(letter)}`;
   expect(await open('letter', scanned, '--address', url)).toMatchObject({ federationId });
   expect(await open('b', url, '--fingerprint', words.join(' '))).toMatchObject({ federationId });
   const others = words.toReversed().join(' ');

@@ -111,7 +111,7 @@ export const newerFileLines = (files: NewerFilesView, trash?: TrashView | null):
 
 function leavingLine({ step, until }: NonNullable<SurvivalResponse['leaving']>): string {
   return {
-    'keep-running': `Keep this node running until ${formatTime(until)}: owners need it to move their keys.`,
+    'keep-running': `Keep this node running until ${formatTime(until)}: owners need it to find the new guardians.`,
     'await-erasure': 'Keep this node running until it has erased its old keys.',
     'delete-files': 'Delete the old share files before you shut this node down.',
     'shut-down': `You can shut this node down. ${BY_HAND}`,

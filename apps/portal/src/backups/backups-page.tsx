@@ -1,23 +1,17 @@
 import { Button, Group } from '@mantine/core';
-import { useQuery } from '@tanstack/react-query';
-import type { DeviceOverview, EnrolmentOverview, FederationView } from '@wardkeep/client/browser';
+import type { DeviceOverview, EnrolmentOverview } from '@wardkeep/client/browser';
 import { EmptyState, errorCode, Icon, Page, SectionCard } from '@wardkeep/ui';
-import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Link, useSearchParams } from 'react-router';
-import { homeQuery } from '../device/home.js';
+import { Link } from 'react-router';
 import { useOverview } from '../device/use-overview.js';
 import { PushNotices } from '../offline-copy/push-notices.js';
 import { Problem } from '../shell/problem.js';
 import { Waiting } from '../shell/waiting.js';
 import { EarlierVersion } from './enrolment/earlier-version.js';
-import { GuardianContacts } from './enrolment/federation-check.js';
 import { FinishedEnrolments } from './enrolment/finished-enrolments.js';
 import { Folded } from './enrolment/folded.js';
 import { FederationBackups } from './federation-backups.js';
-import { FindKeys } from './key-address/find-keys.js';
-import { MoveKeysLink } from './key-address/move-keys-link.js';
-import { hasKeysInUse } from './key-address/search.js';
+import { CallGuardians, KeysElsewhere, PasteWarning } from './keys-elsewhere.js';
 import { PendingActs } from './notices/pending-acts.js';
 import { type Notice, Ranked } from './notices/ranked.js';
 import { useBackupNotices } from './notices/use-backup-notices.js';
@@ -26,21 +20,6 @@ import { UnrestoredNotice } from './unrestored-notice.js';
 import { useHealths } from './use-check-up.js';
 import { OtherItemsNotice } from './missing-items-notices.js';
 import { hindranceOf } from './enrolment/hindrance.js';
-
-/** Guardians' contacts, for an owner who was warned of a claim but has no device that can veto it. */
-function CallGuardians(props: { readonly federations: readonly FederationView[] }): React.JSX.Element {
-  const { federations } = props;
-  const { t } = useTranslation('later');
-  return (
-    <>
-      {federations.map((federation) => (
-        <SectionCard key={federation.federationId} title={t('family.call.title')} text={t('family.call.text')}>
-          <GuardianContacts federation={federation} />
-        </SectionCard>
-      ))}
-    </>
-  );
-}
 
 function UnfinishedCard({ enrolment }: { readonly enrolment: EnrolmentOverview }): React.JSX.Element {
   const { t } = useTranslation('later');
@@ -61,24 +40,15 @@ function UnfinishedCard({ enrolment }: { readonly enrolment: EnrolmentOverview }
 
 function Backups({ overview }: { readonly overview: DeviceOverview }): React.JSX.Element {
   const { t } = useTranslation('later');
-  const [query] = useSearchParams();
   const { backups, federations, enrolments } = overview;
   const takenOver = useHealths(federations).flatMap((each) => (each.takenOver === null ? [] : each.backupId));
-  // Without a backup there is no check-up, so the guardians stored here may be out of date.
-  const isEmpty = backups.length === 0;
-  const home = useQuery({ ...homeQuery, enabled: isEmpty }).data?.federation;
-  const known = useMemo(() => (isEmpty && home !== undefined ? [home] : federations), [isEmpty, home, federations]);
   const canVeto = backups.some(({ backupId }) => !takenOver.includes(backupId));
-  const hasKeys = hasKeysInUse(overview, takenOver);
-  const findKeys = <FindKeys federations={known} isReplaced={takenOver.length > 0} hasKeys={hasKeys} />;
   const withBackups = federations.filter(({ federationId }) =>
     backups.some((backup) => backup.federationId === federationId),
   );
   const notices: readonly Notice[] = [
     ...useBackupNotices(withBackups, overview),
-    canVeto
-      ? { kind: 'leftBehind', content: <MoveKeysLink federations={withBackups} /> }
-      : { kind: 'keysElsewhere', content: findKeys },
+    { kind: 'keysElsewhere', content: canVeto ? null : <KeysElsewhere /> },
     { kind: 'pending', content: <PendingActs /> },
     { kind: 'unrestored', content: <UnrestoredNotice /> },
     { kind: 'unrestored', id: 'others', content: <OtherItemsNotice /> },
@@ -105,8 +75,8 @@ function Backups({ overview }: { readonly overview: DeviceOverview }): React.JSX
           </Button>
         </EmptyState>
       ) : null}
-      {isEmpty ? (
-        <CallGuardians federations={known} />
+      {backups.length === 0 ? (
+        <CallGuardians joined={federations} />
       ) : (
         <Button variant="default" leftSection={<Icon name="plus" />} component={Link} to="/protect">
           {t('list.add')}
@@ -116,8 +86,8 @@ function Backups({ overview }: { readonly overview: DeviceOverview }): React.JSX
         {t('backups.move')}
       </Button>
       {canVeto ? (
-        <Folded title={t('list.warnings')} mustShow={query.has('not-found') || !hasKeys}>
-          {findKeys}
+        <Folded title={t('list.warnings')}>
+          <PasteWarning />
           <PushNotices />
         </Folded>
       ) : null}

@@ -22,6 +22,7 @@ const federation = {
     { index: 2, name: 'Bruno', contact: '+1 555 0100', signingKey: id(5), urls: ['https://c.example'] },
   ],
   fingerprint: ['one', 'two'],
+  home: { url: 'https://app.example', holder: 'Hana' },
   joinedAt: 5,
   checkedAt: 6,
   canEnrol: true,
@@ -38,13 +39,11 @@ describe('when a kit or letter is made', () => {
     expect(invite.enrolmentToken).toBeUndefined();
   });
 
-  it('links to the portal that printed it, and lists that guardian first', () => {
-    const { code, scanned } = codeOnPaper(federation, { kind: 'kit' }, 'https://c.example/#/kit/1');
-    expect(scanned).toBe(`https://c.example/#${code}`);
-    expect(parsePaperCode(code)).toMatchObject({
-      kind: 'kit',
-      invite: { guardianUrls: ['https://c.example', 'https://ada.example'] },
-    });
+  it('has the bare code, and names the home and no other address', () => {
+    const code = codeOnPaper(federation, { kind: 'kit' });
+    expect(code).toMatch(/^wk1[a-z\d]+$/);
+    expect(parsePaperCode(code)).toEqual({ kind: 'kit', invite: parseInvite(plainInvite(federation)) });
+    expect(JSON.stringify(kitContent(federation)).match(/https:[^"]+/g)).toEqual(['https://app.example']);
   });
 
   it('says how to reach every guardian', () => {
@@ -56,7 +55,7 @@ describe('when a kit or letter is made', () => {
 
   it('has only public data', () => {
     const kit = kitContent(federation);
-    expect(Object.keys(kit).sort()).toEqual(['approvals', 'federation', 'fingerprint', 'guardians']);
+    expect(Object.keys(kit).sort()).toEqual(['approvals', 'federation', 'fingerprint', 'guardians', 'home']);
     expect(JSON.stringify(kit)).not.toContain('SECRET');
   });
 });

@@ -17,6 +17,7 @@ import { NameOption, useNameChoice } from './name-option.js';
 import { groupByOwner } from './owner-names.js';
 import { PaperActions, Papers } from './paper-actions.js';
 import { PaperSheet } from './paper-sheet.js';
+import { useRecordPrinting } from './use-record-printing.js';
 
 const STEPS = ['words', 'wait', 'memorable'] as const;
 
@@ -26,7 +27,6 @@ function KitSheet(props: {
 }): React.JSX.Element {
   const { federation, owner } = props;
   const { t } = useTranslation('later');
-  // Null if no guardian served this page.
   const digest = useQuery(ownDigestQuery).data ?? null;
   const kit = kitContent(federation);
   return (
@@ -34,7 +34,7 @@ function KitSheet(props: {
       clockAheadMs={federation.clockCorrectedMs}
       kind="kit"
       kit={kit}
-      code={codeOnPaper(federation, { kind: 'kit', owner: owner ?? undefined }, window.location.href)}
+      code={codeOnPaper(federation, { kind: 'kit', owner: owner ?? undefined })}
       owner={owner}
       intro={<p>{t('kit.intro')}</p>}
       steps={STEPS.map((step) => t(`kit.lost.${step}`, { ...kit.approvals }))}
@@ -58,6 +58,7 @@ function Kit(props: {
   const { federation, backups } = props;
   const { t } = useTranslation('later');
   const choice = useNameChoice(backups);
+  const record = useRecordPrinting();
   const [now] = useState(Date.now);
   const backupIds = backups.map(({ backupId }) => backupId);
   const groups = groupByOwner(backupIds, choice.findOwner, now);
@@ -65,7 +66,7 @@ function Kit(props: {
   return (
     <Page title={t('kit.title')} text={t('kit.text')}>
       {backupIds.length === 0 ? null : <NameOption choice={choice} unnamed={owners[0] === null ? backupIds : []} />}
-      <PaperActions title={t('kit.title')} file="wardkeep-kit" />
+      <PaperActions title={t('kit.title')} file="wardkeep-kit" onUsed={() => record(federation, 'kit')} />
       <Papers>
         {owners.map((owner) => (
           <KitSheet key={JSON.stringify(owner)} federation={federation} owner={owner} />

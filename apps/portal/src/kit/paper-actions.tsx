@@ -39,17 +39,24 @@ export function PaperActions(props: {
   readonly title: string;
   readonly file: string;
   readonly isSecret?: boolean;
+  /** Called when she prints or downloads. Browsers do not say whether that succeeded. */
+  readonly onUsed: () => void;
 }): React.JSX.Element {
-  const { title, file, isSecret = false } = props;
+  const { title, file, isSecret = false, onUsed } = props;
   const { t, i18n } = useTranslation('later');
   const saving = useSaving();
   const download = (): void => {
     const content = asDocument(title, i18n.language);
     saving.download({ name: `${file}.html`, type: 'text/html', content, text: asText(), isSecret });
+    onUsed();
+  };
+  const print = (): void => {
+    saving.print(asText());
+    onUsed();
   };
   return (
     <Group gap="sm">
-      <Button size="lg" leftSection={<Icon name="print" />} onClick={() => saving.print(asText())}>
+      <Button size="lg" leftSection={<Icon name="print" />} onClick={print}>
         {t('kit.print')}
       </Button>
       <Button size="lg" variant="default" leftSection={<Icon name="download" />} onClick={download}>

@@ -1,5 +1,5 @@
 /** The one-sheet layout that kits and letters share. */
-import type { IdentityInput, PrintableCode } from '@wardkeep/protocol/internal';
+import type { IdentityInput } from '@wardkeep/protocol/internal';
 import { PublicWords, QrCode, useFormat } from '@wardkeep/ui';
 import { type ReactNode, useLayoutEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -37,7 +37,7 @@ interface PaperSheetProps {
   readonly clockAheadMs: number | undefined;
   readonly kind: 'kit' | 'letter';
   readonly kit: Omit<KitContent, 'approvals'>;
-  readonly code: PrintableCode;
+  readonly code: string;
   /** Null if the owner left it out, or this device does not know it. */
   readonly owner: IdentityInput | null;
   readonly intro: ReactNode;
@@ -66,6 +66,22 @@ function Owner({ kind, owner }: Pick<PaperSheetProps, 'kind' | 'owner'>): React.
   );
 }
 
+/** Names the home. Its domain may have changed hands since, and one guardian could name a page of his own. */
+export function WhereToOpen({ home }: Pick<KitContent, 'home'>): ReactNode {
+  const { t } = useTranslation('later');
+  if (home === undefined) return t('paper.noHome');
+  return (
+    <>
+      {t('paper.home')}{' '}
+      <strong translate="no" style={{ overflowWrap: 'anywhere' }}>
+        {home}
+      </strong>
+      <br />
+      {t('paper.confirmHome')}
+    </>
+  );
+}
+
 /** The guardians' contacts and the fingerprint. Lists the first `shown` guardians. */
 export function PaperGuardians(props: Pick<PaperSheetProps, 'kit'> & { readonly shown?: number }): React.JSX.Element {
   const { t } = useTranslation('later');
@@ -77,11 +93,10 @@ export function PaperGuardians(props: Pick<PaperSheetProps, 'kit'> & { readonly 
         <h3>{t('kit.guardians', { federation })}</h3>
         <table>
           <tbody>
-            {guardians.slice(0, shown).map(({ name, contact, urls }, at) => (
+            {guardians.slice(0, shown).map(({ name, contact }, at) => (
               <tr key={`${String(at)} ${name}`}>
                 <th scope="row">{name}</th>
                 <td>{contact}</td>
-                <td>{urls.find((url) => url.startsWith('https://')) ?? urls[0]}</td>
               </tr>
             ))}
           </tbody>
@@ -112,7 +127,6 @@ export function PaperSheet(props: PaperSheetProps): React.JSX.Element {
   }, [content]);
   // New content is measured with the full list.
   const fitting = fit?.content === content ? fit.guardians : null;
-  const isLink = code.scanned.startsWith('https://');
   return (
     <article ref={sheet} className="portal-sheet portal-paper">
       <header>
@@ -125,12 +139,15 @@ export function PaperSheet(props: PaperSheetProps): React.JSX.Element {
         <div>
           <h3>{t(`paper.${kind}.steps`)}</h3>
           <ol>
-            {[t(isLink ? `paper.${kind}.scan` : `paper.${kind}.open`), ...steps].map((step) => (
+            <li>
+              <WhereToOpen home={kit.home} />
+            </li>
+            {[t(`paper.${kind}.scan`), ...steps].map((step) => (
               <li key={step}>{step}</li>
             ))}
           </ol>
         </div>
-        <QrCode text={code.scanned} label={t('kit.invite')} />
+        <QrCode text={code.toUpperCase()} label={t('kit.invite')} />
       </div>
       <p className="portal-paper-warning">
         <strong>{warning.title}</strong> {warning.text}
@@ -138,7 +155,7 @@ export function PaperSheet(props: PaperSheetProps): React.JSX.Element {
       <PaperGuardians kit={kit} shown={fitting ?? kit.guardians.length} />
       <div className="portal-paper-note">
         {t('kit.inviteText')}
-        <code translate="no">{code.code.match(/.{1,5}/g)?.join(' ')}</code>
+        <code translate="no">{code.match(/.{1,5}/g)?.join(' ')}</code>
       </div>
       {footer}
     </article>

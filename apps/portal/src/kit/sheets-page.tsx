@@ -94,7 +94,7 @@ function KitAgain({ kit, altered, next }: KitAgainProps): React.JSX.Element {
   const { federation, guardians, note } = kit;
   const { federationId, epoch, configHash, guardianUrls } = parseInvite(kit.invite);
   const invite = { federationId, epoch, configHash, guardianUrls };
-  const { code, scanned } = printableCode({ kind: 'kit', invite }, undefined);
+  const code = printableCode({ kind: 'kit', invite });
   const fingerprint = fingerprintOf(statementIdField.parse(encodeBase64url(configHash)));
   return (
     <Page title={t('sheets.doneTitle')} text={t('sheets.doneText')}>
@@ -134,7 +134,7 @@ function KitAgain({ kit, altered, next }: KitAgainProps): React.JSX.Element {
         <Hint>{t('kit.fingerprintText')}</Hint>
       </SectionCard>
       <SectionCard title={t('kit.invite')}>
-        <QrCode text={scanned} label={t('kit.invite')} />
+        <QrCode text={code.toUpperCase()} label={t('kit.invite')} />
         <Text size="xs" className="ward-mono">
           {code}
         </Text>

@@ -7,12 +7,13 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, useParams } from 'react-router';
 import { useOverview } from '../device/use-overview.js';
-import { portalUrl } from '../links/portal-url.js';
 import { Absent } from '../shell/absent.js';
 import { Problem } from '../shell/problem.js';
 import { Waiting } from '../shell/waiting.js';
 import { kitContent, plainInvite } from './kit-content.js';
 import { PaperActions, Papers } from './paper-actions.js';
+import { WhereToOpen } from './paper-sheet.js';
+import { useRecordPrinting } from './use-record-printing.js';
 
 const MAX_SHEETS = 10;
 const numbersTo = (most: number): string[] => Array.from({ length: most - 1 }, (_, at) => String(at + 2));
@@ -20,15 +21,14 @@ const numbersTo = (most: number): string[] => Array.from({ length: most - 1 }, (
 interface SplitSheetProps {
   readonly sheet: KitSheet;
   readonly federation: string;
-  /** URL of a guardian's portal; undefined if none uses HTTPS. */
-  readonly url: string | undefined;
+  readonly home: string | undefined;
 }
 
 /** Groups of four characters are easier to copy. */
 const inGroups = (line: string): string => line.replace(/(.{4})(?=.)/g, '$1 ');
 
 /** One sheet of a split kit, as QR codes and as lines to type. */
-function SplitSheet({ sheet, federation, url }: SplitSheetProps): React.JSX.Element {
+function SplitSheet({ sheet, federation, home }: SplitSheetProps): React.JSX.Element {
   const { t } = useTranslation('later');
   const { count, needed, words, codes, lines } = sheet;
   return (
@@ -38,8 +38,7 @@ function SplitSheet({ sheet, federation, url }: SplitSheetProps): React.JSX.Elem
         <Text>{t('split.sheetText', { needed, count })}</Text>
         <PublicWords kind="check" words={words} label={t('split.words')} />
         <Text>
-          {t('split.sheetHow')}
-          {url === undefined ? null : <span className="ward-mono"> {url}/#/sheets</span>}
+          <WhereToOpen home={home} /> {t('split.sheetHow')}
         </Text>
         <div className="portal-codes">
           {codes.map((code, at) => (
@@ -59,6 +58,7 @@ function SplitSheet({ sheet, federation, url }: SplitSheetProps): React.JSX.Elem
 /** Splits a federation's kit together with the owner's note. Neither is stored. */
 function Split({ federation }: { readonly federation: FederationView }): React.JSX.Element {
   const { t } = useTranslation('later');
+  const record = useRecordPrinting();
   const [count, setCount] = useState(3);
   const [needed, setNeeded] = useState(2);
   const [note, setNote] = useState('');
@@ -76,13 +76,17 @@ function Split({ federation }: { readonly federation: FederationView }): React.J
     }
   };
   if (sheets !== null) {
-    const url = portalUrl(federation, window.location.href);
     return (
       <Page key="sheets" title={t('split.doneTitle')} text={t('split.doneText', { needed, count })}>
-        <PaperActions title={t('split.doneTitle')} file="wardkeep-sheets" isSecret />
+        <PaperActions
+          title={t('split.doneTitle')}
+          file="wardkeep-sheets"
+          isSecret
+          onUsed={() => record(federation, 'kit')}
+        />
         <Papers>
           {sheets.map((sheet) => (
-            <SplitSheet key={sheet.sheet} sheet={sheet} federation={federation.name} url={url} />
+            <SplitSheet key={sheet.sheet} sheet={sheet} federation={federation.name} home={federation.home?.url} />
           ))}
         </Papers>
         <Group>

@@ -1,15 +1,33 @@
-/** A code in the URL fragment: `https://guardian.example/#wk1…`, `#wc1…` or `#/letter/wk1…`. */
-import { repairLink } from '@wardkeep/protocol/internal';
+/** What a link brings in its fragment: a code (`#wk1…`, `#wc1…` or `#/letter/wk1…`), and where the guardians are. */
+import { repairLink, splitLink } from '@wardkeep/protocol/internal';
 
 const CODE = /^#(?:\/letter\/)?(w[ck]1.*)$/i;
 
+/** The `guardians` parameter of a link, unread and untrusted. `link` tells two links with the same text apart. */
+export interface LinkedText {
+  readonly text: string;
+  readonly link: number;
+}
+
 let code = '';
+let guardians: LinkedText | null = null;
 let isDiverted = false;
 let links = 0;
+const listeners = new Set<() => void>();
 
-/** Removes the code, which may hold names, from the address bar and the tab's history before any other code sees it. */
+/** Keeps the guardians that an opened or pasted link names, if it names any. Returns the rest of the link. */
+export function takeGuardians(text: string): string {
+  const split = splitLink(text);
+  if (split.guardians !== null) {
+    guardians = { text: split.guardians, link: (guardians?.link ?? 0) + 1 };
+    for (const listener of listeners) listener();
+  }
+  return split.link;
+}
+
+/** Removes both, which may hold names, from the address bar and the tab's history before any other code sees them. */
 function take(): void {
-  const link = repairLink(window.location.href);
+  const link = repairLink(takeGuardians(window.location.href));
   if (link !== window.location.href) window.history.replaceState(window.history.state, '', link);
   const found = CODE.exec(window.location.hash)?.[1];
   if (found === undefined) return;
@@ -22,6 +40,15 @@ function take(): void {
 take();
 // Opening a link in a tab that already shows the portal does not reload the page.
 window.addEventListener('popstate', take);
+
+/** From the last link that named guardians. Kept only in memory. */
+export const linkedText = (): LinkedText | null => guardians;
+
+/** Subscribes to {@link linkedText}. */
+export function onLinkedText(listener: () => void): () => void {
+  listeners.add(listener);
+  return () => void listeners.delete(listener);
+}
 
 /** The code from the last opened link, or '' if there is none or it was used. Kept only in memory. */
 export const openedCode = (): string => code;

@@ -168,7 +168,7 @@ export default function ClaimPage(): React.JSX.Element {
     >
       <ReplacedNotice claims={overview.data.claims} />
       <PendingActs only={(act) => act.claimId === claimId} />
-      <StaleStatusNotice status={status} onRetry={refresh} />
+      <StaleStatusNotice federation={federation} status={status} onRetry={refresh} />
       <PauseNotice report={report} />
       <VoidedNotice report={report} />
       <UnavailableNotice backups={unavailable} />

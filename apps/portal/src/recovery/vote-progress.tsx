@@ -1,11 +1,11 @@
 import { Progress, Stack, Text } from '@mantine/core';
 import type { ClaimSummary, GuardianDecision } from '@wardkeep/client/internal';
 import type { FederationView } from '@wardkeep/client/browser';
-import { codeLink, encodeClaimCode } from '@wardkeep/protocol/internal';
+import { claimLink, encodeClaimCode } from '@wardkeep/protocol/internal';
 import { Hint, Icon, type IconName, PublicWords, QrCode, SectionCard, Verbatim } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Contact } from '../backups/enrolment/federation-check.js';
-import { portalUrl } from '../links/portal-url.js';
+import { plainInvite } from '../kit/kit-content.js';
 import { Reason } from './reason.js';
 import { voteStatus, type VoteStatus } from './vote-status.js';
 
@@ -93,7 +93,7 @@ export function VoteProgress({
             <summary>{t('votes.scan')}</summary>
             <Text size="sm">{t('votes.scanText')}</Text>
             <QrCode
-              text={codeLink(portalUrl(federation, window.location.href), code) ?? code.toUpperCase()}
+              text={claimLink(federation.home?.url, code, plainInvite(federation)) ?? code.toUpperCase()}
               label={t('votes.scanLabel')}
             />
           </details>

@@ -3,7 +3,6 @@ import { lazy } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Outlet, useLocation } from 'react-router';
 import { checkWorker } from '../device/client.js';
-import { useNewAddresses } from '../device/home.js';
 import { isInstalled } from './installed.js';
 import { isIos, looksEmbedded } from './platform.js';
 import { useWebAssemblyCheck } from './use-webassembly-check.js';
@@ -26,8 +25,6 @@ export function CheckFirst(): React.JSX.Element {
   const { t } = useTranslation();
   const { pathname } = useLocation();
   const { refusal, isPending } = useWebAssemblyCheck(checkWorker);
-  // Every screen but the start page is inside this one.
-  useNewAddresses();
   if (refusal !== null && NEEDS_WEBASSEMBLY.test(pathname)) {
     return (
       <Page title={t('unsupported.title')} text={t('unsupported.text')}>

@@ -2,7 +2,7 @@ import { Button, List } from '@mantine/core';
 import { CopyText, Hint, Page, SectionCard } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import type { Flow } from './install-flow.js';
-import { useCarriedCode } from './use-carried-code.js';
+import { useCarriedCode, withGuardians } from './use-carried-code.js';
 
 /**
  * Asks an iOS user to install the portal before a flow stores its first key. WebKit exempts only Home Screen apps from
@@ -22,7 +22,7 @@ export function InstallFirst({
       {code === '' ? null : (
         <SectionCard title={t('install.codeTitle')} text={t('install.codeText')}>
           <div>
-            <CopyText text={code} label={t('install.copy')} />
+            <CopyText text={withGuardians(code)} label={t('install.copy')} />
           </div>
         </SectionCard>
       )}

@@ -2,7 +2,7 @@ import { CopyText, SectionCard } from '@wardkeep/ui';
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useLocation } from 'react-router';
-import { useCarriedCode } from './use-carried-code.js';
+import { useCarriedCode, withGuardians } from './use-carried-code.js';
 
 /** Explains how to open this screen, with the code that led to it, in another browser. */
 export function OtherBrowser(): React.JSX.Element {
@@ -10,7 +10,7 @@ export function OtherBrowser(): React.JSX.Element {
   const { pathname, search, key } = useLocation();
   const code = useCarriedCode();
   const route = `#${pathname}${search}`;
-  const link = new URL(code === '' ? route : `#${code}`, window.location.href).href;
+  const link = new URL(withGuardians(code === '' ? route : `#${code}`), window.location.href).href;
   useEffect(() => {
     // An app's “Open in browser” passes on the current address, from which the portal has removed the code.
     window.history.replaceState(window.history.state, '', link);

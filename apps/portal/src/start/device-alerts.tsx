@@ -3,12 +3,10 @@ import type { DeviceOverview, FederationView } from '@wardkeep/client/browser';
 import { Hint } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { FinishedEnrolments } from '../backups/enrolment/finished-enrolments.js';
-import { MoveKeysLink } from '../backups/key-address/move-keys-link.js';
 import { NoSenderNotice } from '../backups/no-sender-notice.js';
 import { findingsOf, wordingOf } from '../backups/notices/findings.js';
 import { type Notice, Ranked } from '../backups/notices/ranked.js';
 import { useChecked, useCheckUp } from '../backups/use-check-up.js';
-import { useNewAddresses } from '../device/home.js';
 import { AlertLink } from './alert-link.js';
 
 interface FederationProps {
@@ -30,7 +28,6 @@ function CheckHint({ federation: { federationId, name, moved } }: FederationProp
 
 /** Checks this device's backups with their guardians, and warns of claims and other findings. */
 export default function DeviceAlerts({ overview }: { readonly overview: DeviceOverview }): React.JSX.Element {
-  useNewAddresses();
   const { backups } = overview;
   const federations = overview.federations.filter(({ federationId }) =>
     backups.some((backup) => backup.federationId === federationId),
@@ -52,7 +49,6 @@ export default function DeviceAlerts({ overview }: { readonly overview: DeviceOv
         { kind: 'noSender', id, content: <NoSenderNotice federationId={id} backups={backups} /> },
       ];
     }),
-    { kind: 'leftBehind', content: <MoveKeysLink federations={federations} /> },
     { kind: 'finished', content: <FinishedEnrolments overview={overview} /> },
   ];
   return (

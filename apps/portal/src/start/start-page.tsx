@@ -20,6 +20,8 @@ const TEXTS: Readonly<Partial<Record<string, string>>> = {
   change: 'start.nextChange',
   checkUp: 'start.nextCheckUp',
   review: 'start.nextReview',
+  kit: 'start.nextKit',
+  letters: 'start.nextLetters',
   restored: 'start.nextRestored',
 };
 

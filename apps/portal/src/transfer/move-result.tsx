@@ -6,8 +6,8 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { useChecked } from '../backups/use-check-up.js';
-import { useNewAddresses } from '../device/home.js';
 import { useOverview } from '../device/use-overview.js';
+import { ReachGuardians } from '../links/reach-guardians.js';
 import { useDetour } from './bring-key.js';
 import { TakenOver } from './take-over.js';
 
@@ -17,7 +17,6 @@ export function MoveResult(): React.JSX.Element {
   const { t } = useTranslation('later');
   const queries = useQueryClient();
   const { wayBack } = useDetour();
-  const addresses = useNewAddresses();
   const { data, error, isFetchedAfterMount } = useOverview();
   // An earlier overview is of the device before the import, which had nothing to check.
   const device = isFetchedAfterMount ? data : undefined;
@@ -41,7 +40,10 @@ export function MoveResult(): React.JSX.Element {
   }
   return (
     <SectionCard title={t('transfer.unfinished')} text={t('transfer.unfinishedText')}>
-      <ErrorNotice error={failure ?? addresses.error} />
+      <ErrorNotice error={failure} />
+      {unheard.map(({ federation: { federationId } }) => (
+        <ReachGuardians key={federationId} federationId={federationId} />
+      ))}
       <Group>
         <Button loading={isAsking} onClick={() => void queries.refetchQueries(CHECK_UPS)}>
           {t('transfer.checkAgain')}

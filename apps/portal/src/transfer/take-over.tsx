@@ -5,7 +5,6 @@ import { errorCode, ErrorNotice, Form, SectionCard } from '@wardkeep/ui';
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
-import { useNewAddresses } from '../device/home.js';
 import { useTask } from '../device/use-task.js';
 import { StorageWarning } from '../shell/storage-warning.js';
 import { useDetour } from './bring-key.js';
@@ -55,22 +54,16 @@ export function TakeOverForm(props: TakeOverFormProps): React.JSX.Element {
 
 export function TakenOver({ title, text }: { readonly title: string; readonly text: string }): React.JSX.Element {
   const { t } = useTranslation('later');
-  const { isBusy, error } = useNewAddresses();
   const { wayBack } = useDetour();
   const next = t(wayBack ? 'shell.next' : 'shell.toStart');
   return (
     <>
       <SectionCard title={title} text={wayBack ? t('move.bring.done') : text}>
-        <ErrorNotice error={error} />
         <Group>
           {/* The start page leads owners to their backups and claimants to their claims. */}
-          {isBusy ? (
-            <Button loading>{next}</Button>
-          ) : (
-            <Button component={Link} to="/" {...wayBack}>
-              {next}
-            </Button>
-          )}
+          <Button component={Link} to="/" {...wayBack}>
+            {next}
+          </Button>
         </Group>
       </SectionCard>
       <StorageWarning />

@@ -32,10 +32,14 @@ export const OPERATIONS = {
   /** Checks that the worker, where Argon2id runs, may run WebAssembly. Call it before asking for a secret. */
   checkWebAssembly: shared(0),
   join: shared(1),
-  /** As `join`, but first asks the page's own server, given by its URL. It may be a guardian whom an old invite lacks. */
-  joinFromPage: shared(2),
+  /** As `join`, but first asks further addresses, which need not be trusted. */
+  joinVia: shared(2),
+  /** Learns a joined federation's new guardians and addresses through addresses that need not be trusted. */
+  reconnect: shared(2),
   /** Compare the fingerprint with a guardian's before joining with the invite. */
   findFederation: shared(1),
+  /** The same for an invite that anyone may have put into a link. */
+  findLinkedFederation: shared(1),
   /** Reads a joined federation from the stored state. Makes no request. */
   federation: shared(1),
   refreshFederation: shared(1),
@@ -57,6 +61,8 @@ export const OPERATIONS = {
   checkUp: shared(1),
   /** Ends the federation's `moved`, once the owner has seen it. */
   forgetMove: shared(1),
+  /** Notes which home her kit or her letters now name. */
+  recordPrinting: shared(3),
   checkIn: shared(2),
   checkInForOwner: shared(2),
   subscribeToPush: shared(1),

@@ -5,9 +5,13 @@
 import type { FederationId, FedimintWallet, IdentityInput } from '@wardkeep/protocol/internal';
 import type { Recovered, RecoverInput } from '../claimant/recover.js';
 import type { FedimintMeta } from '../federation/fedimint-invite.js';
-import { findFederation as findMembership } from '../federation/find-federation.js';
+import { findFederation as findMembership, findLinkedFederation as findLinked } from '../federation/find-federation.js';
 import { InputError, openFederation, type ClientContext } from '../core/index.js';
-import { join as joinFederation, joinFromPage as joinFederationFromPage } from '../federation/join.js';
+import {
+  join as joinFederation,
+  joinVia as joinFederationVia,
+  reconnect as reconnectFederation,
+} from '../federation/join.js';
 import type { EnrolRequest } from '../owner/enrol.js';
 import type * as LaterFunctions from './later-functions.js';
 import { refreshFederation as refreshMembership } from '../core/refresh-federation.js';
@@ -25,6 +29,7 @@ export { checkInForOwner } from '../owner/check-in-for-owner.js';
 export { checkIn } from '../owner/check-in.js';
 export { checkUp } from '../check-up/check-up.js';
 export { forgetMove } from '../check-up/unseen-move.js';
+export { recordPrinting } from '../device/printed-papers.js';
 export { confirmMail } from '../owner/confirm-mail.js';
 export { fetchPolicy } from '../owner/fetch-policy.js';
 export { finishEnrolments } from '../owner/finish-enrolments.js';
@@ -116,8 +121,16 @@ export const restoreWallet = later('restoreWallet');
 export const join = async (context: WorkerContext, invite: string) =>
   federationView(context, await joinFederation(context, invite));
 
-export const joinFromPage = async (context: WorkerContext, invite: string, pageUrl: string) =>
-  federationView(context, await joinFederationFromPage(context, invite, pageUrl));
+export const joinVia = async (context: WorkerContext, invite: string, urls: readonly string[]) =>
+  federationView(context, await joinFederationVia(context, invite, urls));
+
+export const reconnect = async (context: WorkerContext, federationId: FederationId, urls: readonly string[]) =>
+  federationView(context, await reconnectFederation(context, federationId, urls));
+
+export async function findLinkedFederation(context: WorkerContext, code: string): Promise<FoundFederationView> {
+  const { membership, invite, ...addresses } = await findLinked(context, code);
+  return { federation: membershipView(membership, addresses), invite };
+}
 
 export async function findFederation(context: WorkerContext, url: string): Promise<FoundFederationView> {
   const { membership, invite, ...addresses } = await findMembership(context, url);

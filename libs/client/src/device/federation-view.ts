@@ -6,6 +6,7 @@ import {
   fingerprintOf,
   isWindingDown,
   maxSecretBytes,
+  parseEnvelope,
   type FederationId,
   type FederationPolicies,
   type Membership,
@@ -37,8 +38,6 @@ export interface FederationView {
   /** Maximum size of a single secret, in bytes. */
   readonly mostSecretBytes: number;
   readonly guardians: readonly GuardianContactView[];
-  /** Those who left in the last epoch transition. An owner's keys may still be stored under their addresses. */
-  readonly formerGuardians?: readonly Pick<GuardianContactView, 'name' | 'urls'>[];
   /** Twelve words that the user can compare with any guardian. */
   readonly fingerprint: readonly string[];
   /** The words on papers from before a reshare, newest first. They identify the same federation. */
@@ -57,6 +56,10 @@ export interface FederationView {
   readonly isWindingDown: boolean;
   /** Where the app is published, and who runs that site, as q guardians have signed. Absent if the device knows of none. */
   readonly home?: { readonly url: string; readonly holder: string };
+  /** When guardians last signed that home, in milliseconds since 1970. */
+  readonly homeSignedAt?: number;
+  /** The home that her kit and her letters named when this device last printed them. */
+  readonly printedHomes?: { readonly kit?: string | undefined; readonly letters?: string | undefined };
   /** The addresses of earlier homes that this device has known. */
   readonly formerHomes?: readonly string[];
 }
@@ -75,14 +78,10 @@ export interface FoundFederationView {
   readonly invite: string;
 }
 
-interface Addresses extends Pick<JoinedFederation, 'urls' | 'contacts'> {
-  readonly former?: readonly Pick<GuardianContactView, 'index' | 'urls'>[];
-}
-
 /** @param stored - the device's entry for the federation, if it has joined */
 export function membershipView(
   membership: Membership,
-  { urls, contacts, former = [] }: Addresses,
+  { urls, contacts }: Pick<JoinedFederation, 'urls' | 'contacts'>,
   stored?: DeviceState['federations'][number],
 ): FederationView {
   const { current: config, size, name, policies } = membership;
@@ -100,9 +99,6 @@ export function membershipView(
     guardians: config.guardians.map(({ index, name, contact, signingKey }) => {
       return { index, name, contact: contacts.get(index) ?? contact, signingKey, urls: urls.get(index) ?? [] };
     }),
-    formerGuardians: (membership.chain.at(-2)?.config.guardians ?? []).flatMap(({ index, name }) =>
-      former.filter((each) => each.index === index).map((each) => ({ name, urls: each.urls })),
-    ),
     fingerprint: fingerprintOf(config.id),
     earlierFingerprints: earlierFingerprints(membership),
     joinedAt: stored?.joinedAt ?? null,
@@ -111,6 +107,8 @@ export function membershipView(
     canEnrol: stored !== undefined && stored.token !== null,
     isWindingDown: isWindingDown(declared.keys(), membership),
     ...(home && { home: { url: home.url, holder: home.holder } }),
+    ...(home && { homeSignedAt: Math.max(...home.proof.map((text) => parseEnvelope(text).body.issuedAt)) }),
+    ...(stored?.printedHomes && { printedHomes: stored.printedHomes }),
     ...(stored?.formerHomes && { formerHomes: stored.formerHomes }),
   };
 }

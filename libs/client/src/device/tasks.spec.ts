@@ -109,3 +109,26 @@ describe('when a device lists its tasks', () => {
     expect(listTasks(overview({ backups }), 9000).map(({ label }) => label)).toEqual(['Ada', 'Bo']);
   });
 });
+
+describe('when the app has a home since time 100', () => {
+  const HOME = 'https://app.example';
+  const federation = { federationId: 'f', joinedAt: 200, checkedAt: 300, home: { url: HOME }, homeSignedAt: 100 };
+  const backup = { federationId: 'f', committedAt: 200, signedAt: 300, endsAt: null, heirs: null, isWill: false };
+  const heirs = { silenceSeconds: 0 };
+
+  it.each([
+    ['a backup made since', {}, {}, []],
+    ['an earlier backup', {}, { committedAt: 50 }, ['kit']],
+    ['an earlier backup that was renewed since', { joinedAt: 50 }, {}, ['kit']],
+    ['an earlier backup with heirs', { joinedAt: 50 }, { heirs }, ['kit', 'letters']],
+    ['an earlier will', { joinedAt: 50 }, { heirs, isWill: true }, ['letters']],
+    ['a deleted backup', { joinedAt: 50 }, { endsAt: 400 }, []],
+    ['a new kit and old letters', { joinedAt: 50, printedHomes: { kit: HOME } }, { heirs }, ['letters']],
+    ['a kit that names a former home', { joinedAt: 50, printedHomes: { kit: 'https://old.example' } }, {}, ['kit']],
+    ['a federation without one', { joinedAt: 50, home: undefined, homeSignedAt: undefined }, {}, []],
+  ])('asks for the right papers for %s', (_, ofFederation, ofBackup, kinds) => {
+    const federations = [{ ...federation, ...ofFederation } as unknown as FederationView];
+    const backups = [{ ...backup, ...ofBackup } as unknown as BackupOverview];
+    expect(listTasks(overview({ federations, backups }), 300).map(({ kind }) => kind)).toEqual(kinds);
+  });
+});

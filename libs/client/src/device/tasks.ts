@@ -22,6 +22,8 @@ export interface Task {
     | 'change'
     | 'checkUp'
     | 'review'
+    | 'kit'
+    | 'letters'
     | 'restored'
     | ClosedStatus;
   /** The id of the claim, item or federation that it is about. */
@@ -41,8 +43,8 @@ const aboutClaim = (kind: Task['kind'], { claimId, words, openedAt }: ClaimOverv
 });
 
 /**
- * Lists the tasks, most urgent first: open claims, unfinished enrolments and changes, due check-ins, overdue check-ups, and
- * closed claims. A check-up brings the overview up to date with the guardians.
+ * Lists the tasks, most urgent first: open claims, unfinished enrolments and changes, due check-ins, overdue check-ups,
+ * outdated papers, and closed claims. A check-up brings the overview up to date with the guardians.
  */
 export function listTasks(overview: DeviceOverview, now: number): readonly Task[] {
   const { claims, joins, enrolments } = overview;
@@ -65,6 +67,7 @@ export function listTasks(overview: DeviceOverview, now: number): readonly Task[
     ...changeTasks(overview),
     ...reviewTasks(overview.backups, now),
     ...checkUpTasks(overview, now).slice(0, 1),
+    ...paperTasks(overview),
     ...[...own, ...heirs].filter((task) => !isOpen(task) && task.kind !== 'restored'),
     ...own.filter(({ kind }) => kind === 'restored'),
   ];
@@ -109,6 +112,24 @@ const reviewTasks = (backups: readonly BackupOverview[], now: number): Task[] =>
     .filter((backup) => backup.endsAt === null && isReviewDue(backup, now))
     .filter((backup, at, due) => due.findIndex((other) => personOf(other) === personOf(backup)) === at)
     .map(({ backupId, label, signedAt }) => ({ kind: 'review', id: backupId, label, since: signedAt }));
+
+/** Papers from before the home link to a guardian or name a former home. Either address may be a thief's by now. */
+function paperTasks({ backups, federations }: DeviceOverview): Task[] {
+  return federations.flatMap(({ federationId, name, joinedAt, home, homeSignedAt: since, printedHomes }) => {
+    if (home === undefined || since === undefined) return [];
+    // A renewal resets an item's date, and a recovery the date of joining.
+    const older = backups.filter(
+      (each) =>
+        each.federationId === federationId &&
+        each.endsAt === null &&
+        Math.min(each.committedAt, joinedAt ?? each.committedAt) < since,
+    );
+    const has = { kit: older.some(({ isWill }) => !isWill), letters: older.some(({ heirs }) => heirs !== null) };
+    return (['kit', 'letters'] as const)
+      .filter((kind) => has[kind] && printedHomes?.[kind] !== home.url)
+      .map((kind): Task => ({ kind, id: federationId, label: name, since }));
+  });
+}
 
 function checkUpTasks({ backups, federations }: DeviceOverview, now: number): Task[] {
   const cared = new Set(backups.filter(({ endsAt }) => endsAt === null).map(({ federationId }) => federationId));

@@ -1,8 +1,9 @@
-/** Finds a federation from the URL of one of its nodes. */
+/** Finds a federation from the URL of one of its nodes, or from a link, without joining it. */
 import { cryptoReady, decodeBase64url, inSteps } from '@wardkeep/crypto/internal';
 import {
   encodeInvite,
   fingerprintOf,
+  INVITE_LIMITS,
   parseNodeAddress,
   type Membership,
   type MembershipRecord,
@@ -17,6 +18,7 @@ import {
   learnAnnouncements,
   type ClientContext,
 } from '../core/index.js';
+import { discover } from './join.js';
 
 /** Result of {@link findFederation}. */
 interface FoundFederation {
@@ -26,8 +28,6 @@ interface FoundFederation {
   readonly urls: ReadonlyMap<number, readonly string[]>;
   /** Contact text by guardian index. */
   readonly contacts: ReadonlyMap<number, string>;
-  /** Guardians that left in the last epoch transition. */
-  readonly former?: readonly { readonly index: number; readonly urls: readonly string[] }[];
   /** Twelve words that the user can compare with any guardian of the genuine federation. */
   readonly fingerprint: readonly string[];
   /** An invite without an enrolment token. Use it only after comparing the fingerprint. */
@@ -56,20 +56,41 @@ export async function findFederation(context: ClientContext, url: string): Promi
     const node = new GuardianApi(0, [address], context.transport);
     const { membership: record, announcements } = await node.federation({ signal: context.signal });
     const membership = await readMembership(record);
-    const { current: config } = membership;
     const known = new Map<string, UrlAnnouncement>();
     await inSteps(() => learnAnnouncements(known, announcements, membership));
-    const urls = new Set([address, ...[...known.values()].flatMap(({ body }) => body.urls.slice(0, 1))]);
-    const invite = encodeInvite({
-      federationId: decodeBase64url(config.federationId),
-      epoch: config.epoch,
-      configHash: decodeBase64url(config.id),
-      guardianUrls: [...urls],
-    });
-    const { urls: urlsByIndex, contacts, former: left } = federationOf(context, membership, known);
-    const former = left.map((each) => ({ index: each.index, urls: each.urls }));
-    return { membership, urls: urlsByIndex, contacts, former, fingerprint: fingerprintOf(config.id), invite };
+    return describeFound(context, membership, known, [address]);
   });
+}
+
+/**
+ * As {@link findFederation}, for the federation that a link names. Anyone can make such a link, so nothing is joined, and
+ * the user must compare the fingerprint.
+ *
+ * @param code - an invite, whose enrolment token is ignored
+ * @throws as `join`
+ */
+export async function findLinkedFederation(context: ClientContext, code: string): Promise<FoundFederation> {
+  await cryptoReady();
+  const { membership, announcements, invite } = await discover(context, code);
+  return describeFound(context, membership, announcements, invite.guardianUrls);
+}
+
+function describeFound(
+  context: ClientContext,
+  membership: Membership,
+  known: Map<string, UrlAnnouncement>,
+  asked: readonly string[],
+): FoundFederation {
+  const { current: config } = membership;
+  const announced = [...known.values()].flatMap(({ body }) => body.urls.slice(0, 1));
+  const invite = encodeInvite({
+    federationId: decodeBase64url(config.federationId),
+    epoch: config.epoch,
+    configHash: decodeBase64url(config.id),
+    guardianUrls: [...new Set([...asked, ...announced])].slice(0, INVITE_LIMITS.guardianUrls),
+  });
+  const { urls, contacts } = federationOf(context, membership, known);
+  return { membership, urls, contacts, fingerprint: fingerprintOf(config.id), invite };
 }
 
 async function readMembership(record: MembershipRecord): Promise<Membership> {

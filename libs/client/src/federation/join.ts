@@ -1,8 +1,9 @@
 /** Joins a federation with an invite. */
-import { cryptoReady, encodeBase64url, SecretBytes, inSteps } from '@wardkeep/crypto/internal';
+import { cryptoReady, decodeBase64url, encodeBase64url, SecretBytes, inSteps } from '@wardkeep/crypto/internal';
 import {
   ProtocolError,
   parseInvite,
+  parseNodeAddress,
   type FederationId,
   type Invite,
   type Membership,
@@ -54,19 +55,40 @@ export async function join(context: ClientContext, inviteText: string): Promise<
 }
 
 /**
- * As {@link join}, but first asks the server of the page that the user is on, so that an invite, kit or letter works there
- * even if all its addresses are dead. The server is not trusted: its chain must verify from the invite's federation id. If it
- * is no guardian of that federation, it is ignored.
- *
- * @param pageUrl - the address from which the page was loaded, without a final slash
+ * As {@link join}, but first asks further addresses, so that an invite, kit or letter works even if all its own are dead.
+ * They are not trusted: a chain must verify from the invite's federation id. One that is no guardian of it is ignored.
  */
-export async function joinFromPage(
+export async function joinVia(
   context: ClientContext,
   inviteText: string,
-  pageUrl: string,
+  urls: readonly string[],
 ): Promise<JoinedFederation> {
   await cryptoReady();
-  return confirmAndStore(context, await discover(context, inviteText, [pageUrl]));
+  return confirmAndStore(context, await discover(context, inviteText, urls.map(parseNodeAddress)));
+}
+
+/**
+ * Finds the guardians of a joined federation again, through untrusted addresses from a link or from the user. Their chain
+ * must continue the stored one, and q guardians must confirm it. Only addresses that guardians have signed are stored.
+ *
+ * @throws InputError NOT_JOINED
+ * @throws ProtocolError ADDRESS_INVALID, ADDRESS_INSECURE; otherwise as {@link join}
+ */
+export async function reconnect(
+  context: ClientContext,
+  federationId: FederationId,
+  urls: readonly string[],
+): Promise<JoinedFederation> {
+  await cryptoReady();
+  const { config } = await openFederation(context, federationId);
+  const invite = {
+    federationId: decodeBase64url(federationId),
+    epoch: config.epoch,
+    configHash: decodeBase64url(config.id),
+    guardianUrls: urls.map(parseNodeAddress),
+  };
+  // Not the stored addresses: a former guardian's prompt but outdated chain would start a wait for the dead ones.
+  return confirmAndStore(context, await discoverAt(context, invite, () => invite.guardianUrls));
 }
 
 /** A federation with a verified membership that is not yet confirmed as current. */
@@ -86,12 +108,20 @@ export async function discover(
   firstUrls: readonly string[] = [],
 ): Promise<DiscoveredFederation> {
   const invite = parseInvite(inviteText);
+  return discoverAt(context, invite, (storedUrls) => [...firstUrls, ...invite.guardianUrls, ...storedUrls]);
+}
+
+async function discoverAt(
+  context: ClientContext,
+  invite: Invite,
+  chooseUrls: (storedUrls: readonly string[]) => readonly string[],
+): Promise<DiscoveredFederation> {
   const federationId = federationIdField.parse(encodeBase64url(invite.federationId));
   const stored = (await readState(context)).federations.find((federation) => federation.federationId === federationId);
   const floor = Math.max(invite.epoch, stored?.highestEpoch ?? 1);
   const joined = stored === undefined ? [] : [await openFederation(context, federationId)];
   const storedUrls = joined.flatMap(({ urls }) => [...urls.values()].flat());
-  const urls = [...new Set([...firstUrls, ...invite.guardianUrls, ...storedUrls])];
+  const urls = [...new Set(chooseUrls(storedUrls))];
   const found = await withProgress(context, 'find-federation', () =>
     findMembership(context, urls, invite, federationId, floor),
   );
@@ -116,6 +146,7 @@ export async function confirmAndStore(context: ClientContext, found: DiscoveredF
     const token =
       invite.enrolmentToken === undefined ? (before?.token ?? null) : SecretBytes.from(invite.enrolmentToken);
     return withFederation(state, {
+      ...before,
       federationId,
       joinedAt: before?.joinedAt ?? context.clock.now(),
       token,

@@ -251,8 +251,10 @@ const CLAIMANT: readonly Row[] = [
 
 /** These need no guardian, or do not start from a stored config. */
 const EXEMPT: readonly OperationName[] = [
-  // Reaches guardians only through `join`.
-  'joinFromPage',
+  // These find guardians as `join` does, which invite-via.spec.ts takes through reshares.
+  'joinVia',
+  'reconnect',
+  'findLinkedFederation',
   // Reaches guardians only through `resumeEnrolment`.
   'finishEnrolments',
   // These combine the other operations, and wallets.e2e.spec.ts takes them through a reshare.
@@ -286,6 +288,7 @@ const EXEMPT: readonly OperationName[] = [
   'finishRecovery',
   'forgetDevice',
   'forgetMove',
+  'recordPrinting',
   'keepUnchanged',
   'listUnfinishedChanges',
   'importState',

@@ -6,9 +6,10 @@ import * as fc from 'fast-check';
 import { encodeClaimCode, findClaimCode } from '../claims/claim-code.js';
 import { encodeInvite, parseInvite } from './invite-code.js';
 import { invite } from './invites.fixture.js';
-import { codeLink, inviteLink } from './link.js';
+import { claimLink, inviteLink } from './link.js';
+import { splitLink } from './split-link.js';
 
-const PORTAL = 'https://guardian.example/wardkeep';
+const PORTAL = 'https://app.example/wardkeep';
 const code = encodeInvite(invite);
 const CLAIM = `${'A'.repeat(42)}E`;
 
@@ -28,8 +29,18 @@ describe('when a link is made', () => {
     expect(`${link.origin}${link.pathname}${link.search}`).toBe(`${PORTAL}/`);
   });
 
-  it.each([undefined, 'http://127.0.0.1:4001'])('is null for the portal URL %s', (portalUrl) => {
-    expect([codeLink(portalUrl, code), inviteLink(portalUrl, code)]).toEqual([null, null]);
+  it('is null without a home', () => {
+    expect([inviteLink(undefined, code), claimLink(undefined, encodeClaimCode(CLAIM), code)]).toEqual([null, null]);
+  });
+
+  it('carries a claim and as many guardians as can be scanned, for the app and the admin app', () => {
+    const guardianUrls = Array.from({ length: 50 }, (_, at) => `https://guardian-${at}.federation.example.org`);
+    const link = claimLink(PORTAL, encodeClaimCode(CLAIM), encodeInvite({ ...invite, guardianUrls })) ?? '';
+    expect(link.length).toBeLessThanOrEqual(800);
+    expect(findClaimCode(scan(link))).toBe(CLAIM);
+    expect(parseInvite(splitLink(link).guardians ?? '').guardianUrls).toEqual(
+      expect.arrayContaining(guardianUrls.slice(0, 5)),
+    );
   });
 
   it('round-trips through a QR code', () => expect(scan(inviteLink(PORTAL, code) ?? '')).toBe(`${PORTAL}/#${code}`));

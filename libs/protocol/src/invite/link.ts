@@ -17,16 +17,20 @@ export function appLink(home: string, fragment: string, guardians: string): stri
   return `${home}/#${fragment}${fragment.includes('?') ? '&' : '?'}${GUARDIANS_PARAMETER}=${guardians}`;
 }
 
-/** Builds the link for a code; null without a home, so that the bare code must be used. */
-export function codeLink(home: string | undefined, code: string): string | null {
-  return home === undefined ? null : `${home}/#${code}`;
+/** Builds an invite's link, and drops guardian URLs until it is short enough to scan. Null without a home. */
+export function inviteLink(home: string | undefined, code: string): string | null {
+  return home === undefined ? null : shortened(code, (invite) => `${home}/#${invite}`);
 }
 
-/** Like {@link codeLink} for an invite code, but drops guardian URLs until the link is short enough to scan. */
-export function inviteLink(home: string | undefined, code: string): string | null {
-  const link = codeLink(home, code);
-  if (link === null || link.length <= LINK_CHARACTERS) return link;
+/** Like {@link appLink} for a claim's code, and shortened as {@link inviteLink}. Null without a home. */
+export function claimLink(home: string | undefined, code: string, guardians: string): string | null {
+  return home === undefined ? null : shortened(guardians, (invite) => appLink(home, code, invite));
+}
+
+function shortened(code: string, linkWith: (code: string) => string): string {
+  const link = linkWith(code);
+  if (link.length <= LINK_CHARACTERS) return link;
   const invite = parseInvite(code);
   const guardianUrls = invite.guardianUrls.slice(0, -1);
-  return guardianUrls.length === 0 ? link : inviteLink(home, encodeInvite({ ...invite, guardianUrls }));
+  return guardianUrls.length === 0 ? link : shortened(encodeInvite({ ...invite, guardianUrls }), linkWith);
 }

@@ -25,10 +25,10 @@ const LETTER = field(8, [1, 2]);
 const parseFields = (...parts: TaggedPart[]) => parsePaperCode(encodeInviteParts([...required, ...parts]));
 
 describe('when a paper code is parsed', () => {
-  const { code, scanned } = printableCode(letter, PORTAL);
+  const code = printableCode(letter);
 
   it.each([
-    ['a link', scanned],
+    ['the link on an old paper', `${PORTAL}/#/letter/${code}`],
     ['a copy with o for 0 and 1 for l', code.replaceAll('0', 'o').replaceAll('l', '1')],
     ['a copy with I for l', code.replaceAll('l', 'I')],
     ['Persian digits', code.replace(/\d/g, (digit) => Number(digit).toLocaleString('fa'))],
@@ -72,7 +72,7 @@ describe('when a paper code is parsed', () => {
   });
 
   it('throws INVITE_TRUNCATED if the names are cut off', () => {
-    expect(() => parsePaperCode(scanned.slice(0, -30))).toThrow(withCode('INVITE_TRUNCATED'));
+    expect(() => parsePaperCode(code.slice(0, -30))).toThrow(withCode('INVITE_TRUNCATED'));
   });
 
   it('round-trips any valid names', async () => {
@@ -129,31 +129,20 @@ describe('when a paper code is encoded', () => {
 });
 
 describe('when a paper code is printed', () => {
-  it('is in the fragment of a link, where only a letter has a route', () => {
-    const kit = { invite, kind: 'kit' } as const;
-    expect(printableCode(letter, PORTAL).scanned).toBe(`${PORTAL}/#/letter/${encodePaperCode(letter)}`);
-    expect(printableCode(kit, PORTAL).scanned).toBe(`${PORTAL}/#${encodePaperCode(kit)}`);
-  });
-
-  it.each([undefined, 'http://127.0.0.1:4001'])('is the bare code for the portal %s', (portal) => {
-    expect(printableCode(letter, portal).scanned).toBe(encodePaperCode(letter).toUpperCase());
-  });
+  it('is the bare code', () => expect(printableCode(letter)).toBe(encodePaperCode(letter)));
 
   it.each([
-    ['keeps both names and drops URLs', 6, 6, { owner: true, beneficiary: true, urls: 12 }],
-    ["drops the beneficiary's name before the third URL", 100, 200, { owner: true, beneficiary: false, urls: 9 }],
-    ["keeps the owner's name with one URL", 310, 6, { owner: true, beneficiary: false, urls: 1 }],
-    ['drops a name that cannot fit', 400, 6, { owner: false, beneficiary: false, urls: 13 }],
+    ['keeps both names and drops URLs', 6, 6, { owner: true, beneficiary: true, urls: 13 }],
+    ["drops the beneficiary's name before the third URL", 100, 200, { owner: true, beneficiary: false, urls: 10 }],
+    ["keeps the owner's name with one URL", 324, 6, { owner: true, beneficiary: false, urls: 1 }],
+    ['drops a name that cannot fit', 400, 6, { owner: false, beneficiary: false, urls: 14 }],
   ])('%s', (_, ownerBytes, beneficiaryBytes, kept) => {
-    const { scanned } = printableCode(
-      {
-        kind: 'letter',
-        invite: { ...invite, guardianUrls: urls(50) },
-        owner: { ...owner, surname: 'ø'.repeat(ownerBytes / 2) },
-        beneficiary: { ...beneficiary, surname: 'ø'.repeat(beneficiaryBytes / 2) },
-      },
-      PORTAL,
-    );
+    const scanned = printableCode({
+      kind: 'letter',
+      invite: { ...invite, guardianUrls: urls(50) },
+      owner: { ...owner, surname: 'ø'.repeat(ownerBytes / 2) },
+      beneficiary: { ...beneficiary, surname: 'ø'.repeat(beneficiaryBytes / 2) },
+    });
     const read = parsePaperCode(scanned);
     expect(scanned.length).toBeLessThanOrEqual(800);
     expect(read.invite.guardianUrls).toEqual(urls(kept.urls));

@@ -69,7 +69,7 @@ export const isDeletionRisky = ({ afterwards, leftBehind }: Pick<OldFilesPlan, '
 
 export const LEAVING_STEPS = ['keep-running', 'await-erasure', 'delete-files', 'shut-down'] as const;
 
-/** The one instruction for a guardian that left in a reshare. A machine that may be stolen serves no portal for a year. */
+/** The one instruction for a guardian that left in a reshare. A machine that may be stolen does not run on for a year. */
 export function planLeaving(
   { at, isAfterTheft }: PastReshare,
   node: { readonly hasKeys: boolean; readonly hasFiles: boolean; readonly now: number },

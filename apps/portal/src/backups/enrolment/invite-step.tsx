@@ -1,19 +1,26 @@
 import { Button, Stack, Text } from '@mantine/core';
-import { type DeviceOverview, type FederationView, inviteVia } from '@wardkeep/client/browser';
-import { looksLikeAddress } from '@wardkeep/protocol/internal';
+import type { DeviceOverview, FederationView } from '@wardkeep/client/browser';
+import { encodeInvite, looksLikeAddress, parseInvite, parseNodeAddress, splitLink } from '@wardkeep/protocol/internal';
 import { errorCode, ErrorNotice, Icon, QrScanner, SectionCard } from '@wardkeep/ui';
 import { useEffect, useEffectEvent, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { GuardianProgress } from '../../device/guardian-progress.js';
-import { homeUrl } from '../../device/home.js';
 import { useTask } from '../../device/use-task.js';
-import { forgetOpenedCode, openedCode } from '../../links/opened-link.js';
+import { addressesFor, addressesIn, findLinkedGuardians } from '../../links/linked-guardians.js';
+import { forgetOpenedCode, linkedText, openedCode, takeGuardians } from '../../links/opened-link.js';
+import { PrivateNetworkNotice } from '../../links/private-network-notice.js';
 import { findPaper } from '../../links/scanned-paper.js';
-import { HomeFederation } from './home-federation.js';
+import { useLinkedGuardians } from '../../links/use-linked-guardians.js';
 import { KeptCode } from './kept-code.js';
 
 /** Errors that mean an invite's addresses are dead, or lead to another federation or an outdated node. */
 const OUTDATED_ADDRESSES: ReadonlySet<string> = new Set(['TOO_FEW_GUARDIANS', 'WRONG_FEDERATION', 'EPOCH_STALE']);
+
+const UNREACHED: ReadonlySet<string> = new Set(['GUARDIAN_UNREACHABLE', 'TOO_FEW_GUARDIANS']);
+
+/** Asks only the entered addresses, so that a wrong one is reported at once. */
+const redirected = (invite: string, entry: string): string =>
+  encodeInvite({ ...parseInvite(invite), guardianUrls: addressesIn(entry).map(parseNodeAddress) });
 
 interface InviteStepProps {
   readonly overview: DeviceOverview;
@@ -23,7 +30,7 @@ interface InviteStepProps {
   readonly onFailed?: () => void;
   /** Whether a backup follows, so that an expired, revoked or used-up invite is an error. */
   readonly isForEnrolment?: boolean;
-  /** If set, a guardian's URL is accepted too, and its federation is looked up. */
+  /** If set, a guardian's URL or a link's guardians are accepted too, and their federation is looked up. */
   readonly onFound?: (federation: FederationView, invite: string) => void;
 }
 
@@ -40,12 +47,12 @@ export function InviteStep({
   // A code whose guardians did not respond, kept to be tried again or at another address.
   const [unanswered, setUnanswered] = useState<string | null>(null);
   const needsInvite = ({ isWindingDown }: FederationView): boolean => isForEnrolment && !isWindingDown;
-  const join = (invite: string, address?: string): void => {
+  const join = (invite: string, entry?: string): void => {
     void task.run(async (client, options) => {
       try {
-        const joined = await (address === undefined
-          ? client.joinFromPage(invite, homeUrl(), options)
-          : client.join(inviteVia(invite, address), options));
+        const joined = await (entry === undefined
+          ? client.joinVia(invite, addressesFor(invite, findLinkedGuardians(linkedText()?.text)), options)
+          : client.join(redirected(invite, entry), options));
         forgetOpenedCode();
         // A letter leads to another flow.
         if (needsInvite(joined) && findPaper(invite)?.flow !== 'inherit')
@@ -58,13 +65,20 @@ export function InviteStep({
       }
     });
   };
+  /** Looks up a federation that nothing vouches for. The caller joins it once she has compared the fingerprint. */
+  const look = (addressOrCode: string): void =>
+    void task.run(async (client, options) => {
+      const found = await (looksLikeAddress(addressOrCode)
+        ? client.findFederation(addressOrCode, options)
+        : client.findLinkedFederation(addressOrCode, options));
+      onFound?.(found.federation, found.invite);
+    });
   const take = (text: string): boolean => {
-    if (onFound !== undefined && looksLikeAddress(text)) {
-      void task.run(async (client, options) => {
-        const found = await client.findFederation(text, options);
-        onFound(found.federation, found.invite);
-      });
-    } else join(text);
+    const rest = takeGuardians(text);
+    // The link of a mail or a claim has no invite of its own.
+    const guardians = findPaper(rest) === null ? splitLink(text).guardians : null;
+    if (onFound !== undefined && (guardians !== null || looksLikeAddress(text))) look(guardians ?? text);
+    else join(rest);
     return false;
   };
   const choose = (known: FederationView): void => {
@@ -88,6 +102,9 @@ export function InviteStep({
     setUnanswered(null);
     task.reset();
   };
+  const linked = useLinkedGuardians();
+  const isOffered =
+    onFound !== undefined && overview.federations.every(({ federationId }) => federationId !== linked?.federationId);
   const what = onFound === undefined ? 'invite' : 'inviteOrUrl';
   // Parts are hidden rather than unmounted, so that the input survives a failure.
   return (
@@ -95,18 +112,20 @@ export function InviteStep({
       {task.isRunning ? <GuardianProgress progress={task.progress} /> : null}
       <Stack gap="lg" display={task.isRunning ? 'none' : undefined}>
         {unanswered === null ? (
-          <ErrorNotice error={task.error} />
+          <>
+            {UNREACHED.has(errorCode(task.error)) ? <PrivateNetworkNotice /> : null}
+            <ErrorNotice error={task.error} />
+          </>
         ) : (
-          <KeptCode
-            code={unanswered}
-            error={task.error}
-            onRetry={(address) => join(unanswered, address)}
-            onDrop={dropCode}
-          />
+          <KeptCode error={task.error} onRetry={(entry) => join(unanswered, entry)} onDrop={dropCode} />
         )}
         {/* Each of these would replace a kept code, and with it the check of the guardians. */}
         <Stack gap="lg" display={unanswered === null ? undefined : 'none'}>
-          {onFound === undefined ? null : <HomeFederation known={overview.federations} onFound={onFound} />}
+          {linked === null || !isOffered ? null : (
+            <Button variant="light" size="lg" leftSection={<Icon name="network" />} onClick={() => look(linked.code)}>
+              {t('join.linked')}
+            </Button>
+          )}
           {overview.federations.length === 0 ? null : (
             <SectionCard title={t('join.known')}>
               <Stack gap="sm">

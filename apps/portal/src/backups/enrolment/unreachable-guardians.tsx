@@ -6,6 +6,7 @@ import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { portalClient } from '../../device/client.js';
 import { useOverview } from '../../device/use-overview.js';
+import { PrivateNetworkNotice } from '../../links/private-network-notice.js';
 
 const POLL_MS = 15_000;
 
@@ -52,15 +53,18 @@ export function UnreachableNotice(props: {
   if (down.length === 0) return null;
   const names = format.list(guardians.filter(({ index }) => down.includes(index)).map(({ name }) => name));
   return (
-    <Alert
-      color="yellow"
-      variant="light"
-      role="status"
-      icon={<Icon name="clock" />}
-      title={t('enrolment.down', { names })}
-    >
-      {t(isShort ? shortage : 'enrolment.downEnough')}
-    </Alert>
+    <>
+      <Alert
+        color="yellow"
+        variant="light"
+        role="status"
+        icon={<Icon name="clock" />}
+        title={t('enrolment.down', { names })}
+      >
+        {t(isShort ? shortage : 'enrolment.downEnough')}
+      </Alert>
+      <PrivateNetworkNotice />
+    </>
   );
 }
 

@@ -37,7 +37,6 @@ const RANK = [
   // Nothing is wrong yet, but something is unfinished or may fail later.
   'ownClaim',
   'keysElsewhere',
-  'leftBehind',
   'unrestored',
   'unfinished',
   'windingDown',

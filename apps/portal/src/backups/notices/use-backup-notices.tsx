@@ -1,9 +1,11 @@
 /** What "My backups" says above its list about each federation's backups. */
 import type { DeviceOverview, FederationView } from '@wardkeep/client/browser';
 import { haveOtherKeys, liveClaims, stoppedClaims } from '@wardkeep/client/internal';
-import { ErrorNotice } from '@wardkeep/ui';
+import { errorCode, ErrorNotice } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useSearchParams } from 'react-router';
+import { PrivateNetworkNotice } from '../../links/private-network-notice.js';
+import { ReachGuardians } from '../../links/reach-guardians.js';
 import { WindingDownNotice } from '../../shell/winding-down-notice.js';
 import { ClaimAlarm } from '../claim-alarm.js';
 import { ClaimStopped } from '../claim-stopped.js';
@@ -71,10 +73,16 @@ export function useBackupNotices(federations: readonly FederationView[], overvie
         id,
         content: <ItemNotice {...{ finding, checked, overview, onVeto }} isAboveClaim={hasClaim} />,
       }));
+    const isUnreached =
+      found?.isHeard === false
+        ? found.clockAheadMs === null && found.unheardReason === undefined
+        : errorCode(error) === 'TOO_FEW_GUARDIANS';
+    const isAnySilent = found?.outcomes.some(({ outcome }) => outcome === 'unreachable') === true;
     const unchecked = (
       <>
         {found === undefined ? null : <UnheardNotice found={found} />}
         <ErrorNotice error={error} />
+        {isUnreached ? <ReachGuardians federationId={id} /> : isAnySilent ? <PrivateNetworkNotice /> : null}
       </>
     );
     return [

@@ -5,10 +5,11 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useSearchParams } from 'react-router';
 import { useTask } from '../../device/use-task.js';
+import { takeGuardians } from '../../links/opened-link.js';
 
 /**
  * Stops a claim that this device cannot see. It knows the claim from the link that opened the page, or from one that she pastes,
- * because her keys may be at another address or in an installed app.
+ * because a mail's link does not open an installed app.
  */
 export function VetoFromWarning(): React.JSX.Element {
   const { t } = useTranslation('later');
@@ -21,6 +22,10 @@ export function VetoFromWarning(): React.JSX.Element {
       const outcomes = await client.vetoFromWarning(linked ?? pasted, options);
       setEffect(outcomes.some(({ isVoid }) => isVoid) ? 'void' : 'stopped');
     });
+  const paste = (text: string): void => {
+    setPasted(text);
+    takeGuardians(text);
+  };
   if (effect === 'stopped') {
     return (
       <Alert color="ward" role="status" icon={<Icon name="check" />} title={t('alarm.stoppedTitle')}>
@@ -35,7 +40,7 @@ export function VetoFromWarning(): React.JSX.Element {
       <Stack gap="sm">
         <Text>{t('warned.text')}</Text>
         {linked === null ? (
-          <TextInput label={t('warned.link')} value={pasted} onChange={({ target }) => setPasted(target.value)} />
+          <TextInput label={t('warned.link')} value={pasted} onChange={({ target }) => paste(target.value)} />
         ) : null}
         {effect === 'void' ? <Text fw={700}>{t('alarm.overridden.veto')}</Text> : null}
         {isPending ? (

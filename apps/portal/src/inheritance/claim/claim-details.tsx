@@ -2,11 +2,11 @@
 import { Button, Stack, Text } from '@mantine/core';
 import type { JoinedHeir } from '@wardkeep/client/internal';
 import type { ClaimOverview, FederationView } from '@wardkeep/client/browser';
-import { codeLink, encodeClaimCode, parseClaimContact } from '@wardkeep/protocol/internal';
+import { claimLink, encodeClaimCode, parseClaimContact } from '@wardkeep/protocol/internal';
 import { CopyText, QrCode, useFormat, Verbatim, readableIdentity } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
-import { portalUrl } from '../../links/portal-url.js';
+import { plainInvite } from '../../kit/kit-content.js';
 import { Facts } from '../../shell/facts.js';
 import { fullName } from '../../shell/full-name.js';
 
@@ -64,7 +64,7 @@ export function OtherBeneficiaries(props: {
   const format = useFormat();
   const { claimId, federation, joins } = props;
   const code = encodeClaimCode(claimId);
-  const link = codeLink(portalUrl(federation, window.location.href), code);
+  const link = claimLink(federation.home?.url, code, plainInvite(federation));
   return (
     <details className="ward-details" open={props.isNeeded}>
       <summary>{joins.length === 0 ? t('joining.title') : t('joining.titleJoined', { count: joins.length })}</summary>

@@ -68,7 +68,7 @@ function ClaimOfHeirs(props: {
         <>
           <ReplacedNotice claims={overview.data?.claims ?? []} />
           <PendingActs only={(act) => act.claimId === claimId} />
-          <StaleStatusNotice status={query} onRetry={refresh} />
+          <StaleStatusNotice federation={federation} status={query} onRetry={refresh} />
           {stage === 'open' ? form : null}
           {mayBeBlocked ? <p>{t('heirs.rejectedByOne')}</p> : null}
           {!isLive || stage === 'nothing-found' || needsNewClaim ? (

@@ -8,6 +8,7 @@ import { GuardianProgress } from '../../device/guardian-progress.js';
 import { useFreshOverview } from '../../device/use-overview.js';
 import { useTask } from '../../device/use-task.js';
 import { useSessionState } from '../../backups/enrolment/session-state.js';
+import { takeGuardians } from '../../links/opened-link.js';
 import { usePlace } from '../../shell/use-place.js';
 import { contactOf, NO_DRAFT } from './draft.js';
 import { FindGuardians } from './find-guardians.js';
@@ -19,7 +20,7 @@ function ScanClaim(): React.JSX.Element {
   const navigate = useNavigate();
   const [isWrong, setWrong] = useState(false);
   const take = (text: string): boolean => {
-    const claimId = findClaimCode(text);
+    const claimId = findClaimCode(takeGuardians(text));
     setWrong(claimId === null);
     if (claimId !== null) void navigate(`/heirs/join/${claimId}`);
     return claimId !== null;

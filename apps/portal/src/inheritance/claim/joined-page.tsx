@@ -43,7 +43,7 @@ export default function JoinedPage(): React.JSX.Element {
       top={
         <>
           <PendingActs only={(act) => act.claimId === claimId} />
-          <StaleStatusNotice status={status} onRetry={() => void status.refetch()} />
+          <StaleStatusNotice federation={federation} status={status} onRetry={() => void status.refetch()} />
         </>
       }
     >

@@ -40,7 +40,7 @@ export function LetterSheet({ letter }: { readonly letter: Letter }): React.JSX.
       clockAheadMs={federation.clockCorrectedMs}
       kind="letter"
       kit={kit}
-      code={codeOnPaper(federation, { kind: 'letter', ...names }, window.location.href)}
+      code={codeOnPaper(federation, { kind: 'letter', ...names })}
       owner={owner}
       intro={
         <>

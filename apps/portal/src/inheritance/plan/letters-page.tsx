@@ -7,6 +7,7 @@ import { PendingActs } from '../../backups/notices/pending-acts.js';
 import { type Arrival, EnrolledNotices } from '../../kit/enrolled-notices.js';
 import { NameOption, useNameChoice } from '../../kit/name-option.js';
 import { PaperActions, Papers } from '../../kit/paper-actions.js';
+import { useRecordPrinting } from '../../kit/use-record-printing.js';
 import { LetterSheet, SummarySheet } from './letter-sheets.js';
 import { type Letter, letterFacts, lettersOf } from './letters.js';
 import { OwnPlans } from './own-plans.js';
@@ -50,14 +51,26 @@ function Letters(props: {
   const [chosen, setChosen] = useState('');
   const [hasSummary, setSummary] = useState(false);
   const [keepsConditions, setKeepsConditions] = useState(false);
+  const [printed, setPrinted] = useState<readonly string[]>([]);
+  const record = useRecordPrinting();
   const isWanted = ({ items }: { readonly items: readonly PlanItem[] }): boolean =>
     backupId === null || items.some(({ backup }) => backup.backupId === backupId);
-  const letters = lettersOf(plans, choice.findOwner, now).filter(isWanted);
+  const all = lettersOf(plans, choice.findOwner, now);
+  const letters = all.filter(isWanted);
   if (letters.length === 0) {
     return <Navigate replace to={backupId === null ? '/inheritance' : `/backups/${backupId}/family`} />;
   }
   const count = letters.length;
   const only = letters.find(({ key }) => key === chosen);
+  const shown = only === undefined ? letters : [only];
+  // The task to print new letters ends once no heir lacks one.
+  const onUsed = (): void => {
+    const keys = [...printed, ...shown.map(({ key }) => key)];
+    setPrinted(keys);
+    const lacking = all.filter(({ key }) => !keys.includes(key)).map(({ federation }) => federation.federationId);
+    for (const federation of new Set(shown.map((letter) => letter.federation)))
+      if (!lacking.includes(federation.federationId)) record(federation, 'letters');
+  };
   const unnamed = letters.flatMap(({ owner, items }) => (owner === null ? items : []));
   const needsPhrase = letters.some(({ items, federation }) => letterFacts(items, federation, now).needsPhrase);
   const isNew = arrival.enrolled === true;
@@ -80,9 +93,9 @@ function Letters(props: {
       ) : null}
       <NameOption choice={choice} unnamed={unnamed.map(({ backup }) => backup.backupId)} />
       {count > 1 ? <LetterChoice letters={letters} value={only?.key ?? ''} onChange={setChosen} /> : null}
-      <PaperActions title={t('paper.letter.title')} file="wardkeep-letters" />
+      <PaperActions title={t('paper.letter.title')} file="wardkeep-letters" onUsed={onUsed} />
       <Papers>
-        {(only === undefined ? letters : [only]).map((letter) => (
+        {shown.map((letter) => (
           <LetterSheet key={letter.key} letter={letter} />
         ))}
         {(hasSummary ? plans.filter(isWanted) : []).map((plan) => (

@@ -42,6 +42,8 @@ const federationState = z.strictObject({
   home: z.array(envelopeTextField).optional(),
   /** The addresses of earlier homes that this device has known, under which a browser may keep its keys. */
   formerHomes: z.array(z.string()).optional(),
+  /** The home that her kit and her letters named when this device last printed them. */
+  printedHomes: z.strictObject({ kit: z.string().optional(), letters: z.string().optional() }).optional(),
   /** The change of guardians that a check-up has found, until the owner has seen it. */
   moved: z
     .strictObject({ from: epochField, to: epochField, left: z.array(z.int()), joined: z.array(z.int()) })
