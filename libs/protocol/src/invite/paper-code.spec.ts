@@ -134,7 +134,7 @@ describe('when a paper code is printed', () => {
   it.each([
     ['keeps both names and drops URLs', 6, 6, { owner: true, beneficiary: true, urls: 13 }],
     ["drops the beneficiary's name before the third URL", 100, 200, { owner: true, beneficiary: false, urls: 10 }],
-    ["keeps the owner's name with one URL", 324, 6, { owner: true, beneficiary: false, urls: 1 }],
+    ["keeps the owner's name with one URL", 336, 6, { owner: true, beneficiary: false, urls: 1 }],
     ['drops a name that cannot fit', 400, 6, { owner: false, beneficiary: false, urls: 14 }],
   ])('%s', (_, ownerBytes, beneficiaryBytes, kept) => {
     const scanned = printableCode({
