@@ -115,6 +115,7 @@ describe('when an owner has a bad line', () => {
     await line.follow(page, async () => {
       await page.getByLabel('Or paste its contents').fill(file);
       await page.getByLabel('Passphrase of the file').fill(PHRASE);
+      await press('Show what it holds');
       await press('Import keys');
       await expectText('Keys imported');
     });

@@ -131,6 +131,7 @@ describe('when all three nodes burn, and two return at new addresses', () => {
     const page = await (await Person.with(browser)).open(/http:\/\/127\S+/.exec(mail)![0]);
     await page.getByRole('link', { name: 'Move your Wardkeep keys' }).click();
     await page.getByLabel('Or paste its contents').fill(keyFile);
+    await page.getByRole('button', { name: 'Show what it holds' }).click();
     await page.getByRole('button', { name: 'Import keys' }).click();
     await page.getByRole('link', { name: 'Go to the start page', exact: true }).last().click();
     await page.getByRole('link', { name: /^My backup/ }).click();

@@ -136,6 +136,7 @@ describe('when the browser drops downloads', () => {
     page = await (await newPerson()).open(`${url}/#/move`);
     await page.getByLabel('Or paste its contents').fill(text);
     await page.getByLabel('Passphrase of the file').fill(PASSPHRASE);
+    await press('Show what it holds');
     await press('Import keys');
     await sees('Keys imported');
   });
@@ -181,6 +182,7 @@ describe('when the portal opens inside another app', () => {
     await press('Continue here anyway');
     const { device } = await enrolPerson(federation, { identity: newIdentity() });
     await page.getByLabel('Or paste its contents').fill(await exportPlainState(device));
+    await press('Show what it holds');
     await press('Import keys');
     await sees('Keys imported');
     page = await person.replace(page, `${url}/#/protect`);

@@ -162,26 +162,26 @@ describe('when the owner moves to a new phone', () => {
     const file = { name: 'wardkeep-device.txt', mimeType: 'text/plain', buffer: Buffer.from(text) };
     await page.locator('input[type=file]').setInputFiles(file);
     await page.getByLabel('Passphrase of the file').fill('four words on papyrus');
-    await page.getByRole('button', { name: 'Import keys' }).click();
+    await page.getByRole('button', { name: 'Show what it holds' }).click();
     await expectText('The passphrase is wrong');
     await look('move-wrong-passphrase');
     await page.getByLabel('Passphrase of the file').fill(PASSPHRASE);
+    await page.getByRole('button', { name: 'Show what it holds' }).click();
     await page.getByRole('button', { name: 'Import keys' }).click();
-    await expectText('Keys imported');
+    await expectText('The move is done');
     await look('moved');
     await page.getByRole('link', { name: 'Go to the start page' }).click();
     await page.getByRole('link', { name: /^My backups/ }).click();
     await expectText('3 of 3 guardians confirmed that they hold their part');
   });
 
-  it('asks for confirmation before an import replaces the keys on the new phone', async () => {
+  it('imports a key file again, and says that it brings nothing', async () => {
     const text = await savedBy(resident);
     await page.getByLabel('Or paste its contents').fill(text);
     await page.getByLabel('Passphrase of the file').fill(PASSPHRASE);
-    await page.getByRole('button', { name: 'Import keys' }).click();
-    await expectText('This device already has Wardkeep data');
+    await page.getByRole('button', { name: 'Show what it holds' }).click();
+    await expectText('This device already has this item');
     await look('move-taken');
-    await page.getByRole('checkbox', { name: /^Erase this device's keys/ }).check();
     await page.getByRole('button', { name: 'Import keys' }).click();
     await expectText('Keys imported');
     await page.getByRole('link', { name: 'Go to the start page' }).click();

@@ -49,7 +49,7 @@ beforeAll(async () => {
   ]);
   const { device, identity } = await enrolPerson(federation);
   await enrolPerson(federation, { device, identity });
-  const { url } = federation.at(1);
+  const url = federation.home;
   const [owner, other] = await Promise.all([
     Person.with(browser, { viewport: SIZES.phone, deviceScaleFactor: 3, reducedMotion: 'no-preference' }),
     Person.with(browser, { viewport: SIZES.phone }),
@@ -127,7 +127,7 @@ describe('when the new device reads the codes', () => {
 
   it('rejects a wrong one-time password', async () => {
     await fresh.getByLabel('Words shown on the old device').fill('legal winner thank year wave sausage');
-    await fresh.getByRole('button', { name: 'Import keys' }).click();
+    await fresh.getByRole('button', { name: 'Show what it holds' }).click();
     await expectText('The passphrase is wrong');
     await reviewInBothLanguages(fresh, 'transfer-words');
   });
@@ -137,6 +137,8 @@ describe('when the new device reads the codes', () => {
       (word, at) => `${String(at + 1)}. ${word.replace(/\W|\d/g, '').toUpperCase()}`,
     );
     await fresh.getByLabel('Words shown on the old device').fill(words.join(' '));
+    await fresh.getByRole('button', { name: 'Show what it holds' }).click();
+    await expectText('Is all of this yours?');
     // Each guardian answers the request for the omitted statements, and no later one.
     const asked = new Set<string>();
     await fresh.context().route('**/v1/owner/check-up', (route) => {

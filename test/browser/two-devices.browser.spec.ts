@@ -122,7 +122,10 @@ it("brings the phone's key to a laptop, and goes on to enrol with it", async () 
   await follow('Back');
   await read('Otherwise this device makes its own key', 'bring-key');
   await page.getByLabel('Or paste its contents').fill(await exportPlainState(device));
+  await press('Show what it holds');
+  await expectText('Your new backups with these guardians will use the imported key');
   await press('Import keys');
+  await expectText('Both devices now have the same key');
   await follow('Continue');
   await page.getByRole('radio', { name: 'A guardian, in person' }).waitFor();
   expect(await page.getByText('Backups on another device?').count()).toBe(0);

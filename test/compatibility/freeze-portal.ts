@@ -50,6 +50,7 @@ export class PortalUser {
   async importState(state: Buffer): Promise<void> {
     await this.page.goto(`${this.url}/#/move`);
     await this.page.getByLabel('Or paste its contents').fill(`wardkeep-state-plain:1:${state.toString('base64url')}`);
+    await this.page.getByRole('button', { name: 'Show what it holds' }).click();
     await this.page.getByRole('button', { name: 'Import keys' }).click();
     await this.page.getByText('Keys imported').waitFor();
   }

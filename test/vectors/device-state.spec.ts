@@ -33,6 +33,8 @@ const third = read('device-state-3') as Vector & { readonly states: Record<strin
 const fourth = read('device-state-4') as typeof third;
 /** The same for version 5. Its states include those of earlier versions that it stores differently. */
 const fifth = read('device-state-5') as typeof third;
+/** The same for version 6, with a state that has every member which it added. */
+const sixth = read('device-state-6') as typeof third;
 const imported = async (text: string, passphrase?: string): Promise<DeviceStore> => {
   const store = memoryStore();
   await importState({ store }, text, passphrase === undefined ? {} : { passphrase });
@@ -45,6 +47,7 @@ describe.each([
   [3, third],
   [4, fourth],
   [5, fifth],
+  [6, sixth],
 ])('when a device state of version %i is read', (_version, vector) => {
   it('reads the stored state', async () => {
     const state = await readState({ store: memoryStore(vector.stored) });
@@ -59,21 +62,20 @@ describe.each([
   });
 
   it('imports what was exported, with and without a passphrase', async () => {
-    expect(await (await imported(vector.sealed, vector.passphrase)).load()).toBe(fifth.stored);
-    expect(await (await imported(vector.plain)).load()).toBe(fifth.stored);
+    expect(await (await imported(vector.sealed, vector.passphrase)).load()).toBe(sixth.stored);
+    expect(await (await imported(vector.plain)).load()).toBe(sixth.stored);
   });
 
-  it('exports to the frozen text of version 5', async () => {
+  it('exports to the frozen text of version 6', async () => {
     const context = { store: memoryStore(vector.stored), rng: seededRng('device-state') };
-    expect(await exportState(context, vector.passphrase)).toBe(fifth.sealed);
+    expect(await exportState(context, vector.passphrase)).toBe(sixth.sealed);
   });
 });
 
-it.each([...Object.entries(third.states), ...Object.entries(fourth.states), ...Object.entries(fifth.states)])(
-  'writes the state "%s" as it was read, in version 5',
-  async (name, stored) => {
-    const store = memoryStore(stored);
-    await changeState({ store }, (state) => state);
-    expect(await store.load()).toBe(fifth.states[name] ?? stored.replace(/^\{"version":[34],/, '{"version":5,'));
-  },
-);
+const STATES = [third, fourth, fifth, sixth].flatMap(({ states }) => Object.entries(states));
+
+it.each(STATES)('writes the state "%s" as it was read, in version 6', async (name, stored) => {
+  const store = memoryStore(stored);
+  await changeState({ store }, (state) => state);
+  expect(await store.load()).toBe((fifth.states[name] ?? stored).replace(/^\{"version":[345],/, '{"version":6,'));
+});

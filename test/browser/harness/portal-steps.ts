@@ -126,8 +126,14 @@ export async function importDeviceState(
 ): Promise<Page> {
   const page = await person.open(`${url}/#/move`);
   await page.getByLabel('Or paste its contents').fill(await exportPlainState(device));
-  await page.getByRole('button', { name: 'Import keys' }).click();
-  await page.getByText('Keys imported').waitFor();
+  await confirmImport(page);
   await goHome(page);
   return page;
+}
+
+/** From the filled form of an import, through its preview, to “Keys imported”. The check-up may still run. */
+export async function confirmImport(page: Page): Promise<void> {
+  await page.getByRole('button', { name: 'Show what it holds' }).click();
+  await page.getByRole('button', { name: 'Import keys' }).click();
+  await page.getByText('Keys imported').waitFor();
 }

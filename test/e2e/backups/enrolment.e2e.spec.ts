@@ -113,9 +113,8 @@ describe('when an owner keeps backups with five guardians', () => {
     expect((await readState(tablet)).owners).toEqual([]);
     await importState(tablet, ` ${exported}\n`, { passphrase: 'correct horse battery' });
     expect(await exportPlainState(tablet)).toBe(await exportPlainState(device));
-    expect(await failureOf(importState(tablet, exported, { passphrase: 'correct horse battery' }))).toBe(
-      'InputError STATE_NOT_EMPTY',
-    );
+    await importState(tablet, exported, { passphrase: 'correct horse battery' });
+    expect(await exportPlainState(tablet)).toBe(await exportPlainState(device));
     const secrets = [secretOf('seed of version 3')];
     const rotated = await commitRenewal(tablet, { identity, memorable, secrets, backupId: first.backupId });
     expect(rotated).toMatchObject({ backupVersion: 3, holders: ALL });

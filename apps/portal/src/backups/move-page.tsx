@@ -1,4 +1,5 @@
 import { Button, FileButton, Group, Textarea } from '@mantine/core';
+import type { ImportPreview } from '@wardkeep/client/browser';
 import { AS_TYPED, Icon, Page, SectionCard } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -6,56 +7,52 @@ import { Link, useSearchParams } from 'react-router';
 import { skimText } from '@wardkeep/protocol/internal';
 import { SecretInput } from '../shell/secret-input.js';
 import { useDetour } from '../transfer/bring-key.js';
+import { ImportForm } from '../transfer/import-form.js';
 import KeyFileForm from '../transfer/key-file-form.js';
-import { TakenOver, TakeOverForm } from '../transfer/take-over.js';
+import { MoveResult } from '../transfer/move-result.js';
 
 /** A file that is not text still fills the field, so that submitting it explains what is wrong. */
 const decode = (bytes: ArrayBuffer): string => skimText(new Uint8Array(bytes));
 
-function Import(): React.JSX.Element {
+/** Only she fills these fields. Keys in a link or a message could be any page's. */
+function Import({ onDone }: { readonly onDone: (imported: ImportPreview) => void }): React.JSX.Element {
   const { t } = useTranslation('later');
   const [text, setText] = useState('');
   const [passphrase, setPassphrase] = useState('');
-  const [isDone, setDone] = useState(false);
-  const finish = (): void => {
-    setText('');
-    setPassphrase('');
-    setDone(true);
-  };
-  if (isDone) return <TakenOver title={t('move.inDoneTitle')} text={t('move.inDoneText')} />;
+  const lock = passphrase === '' ? {} : { passphrase };
   return (
-    <SectionCard title={t('move.inTitle')} text={t('move.inText')}>
-      <TakeOverForm
-        onImport={(client, replace, options) =>
-          client.importState(text, { ...(passphrase !== '' && { passphrase }), replace }, options)
-        }
-        isDisabled={text.trim() === ''}
-        onDone={finish}
-      >
-        <Group>
-          <FileButton accept="text/plain" onChange={(file) => void file?.arrayBuffer().then(decode).then(setText)}>
-            {(button) => (
-              <Button {...button} variant="default" leftSection={<Icon name="file" />}>
-                {t('move.chooseFile')}
-              </Button>
-            )}
-          </FileButton>
-        </Group>
-        <Textarea
-          label={t('move.pasted')}
-          rows={3}
-          {...AS_TYPED}
-          autoComplete="off"
-          value={text}
-          onChange={(event) => setText(event.currentTarget.value)}
-        />
-        <SecretInput
-          label={t('move.passphrase')}
-          value={passphrase}
-          onChange={(event) => setPassphrase(event.currentTarget.value)}
-        />
-      </TakeOverForm>
-    </SectionCard>
+    <ImportForm
+      title={t('move.inTitle')}
+      text={t('move.inText')}
+      onPreview={(client, options) => client.previewImport(text, lock, options)}
+      onImport={(client, options) => client.importState(text, lock, options)}
+      isDisabled={text.trim() === ''}
+      onDone={onDone}
+    >
+      <Group>
+        <FileButton accept="text/plain" onChange={(file) => void file?.arrayBuffer().then(decode).then(setText)}>
+          {(button) => (
+            <Button {...button} variant="default" leftSection={<Icon name="file" />}>
+              {t('move.chooseFile')}
+            </Button>
+          )}
+        </FileButton>
+      </Group>
+      <Textarea
+        label={t('move.pasted')}
+        rows={3}
+        {...AS_TYPED}
+        autoComplete="off"
+        value={text}
+        onChange={(event) => setText(event.currentTarget.value)}
+      />
+      <SecretInput
+        label={t('move.passphrase')}
+        description={t('move.passphraseHint')}
+        value={passphrase}
+        onChange={(event) => setPassphrase(event.currentTarget.value)}
+      />
+    </ImportForm>
   );
 }
 
@@ -78,12 +75,21 @@ function ByCamera(): React.JSX.Element {
 /** Moves this device's state to another device. */
 export default function MovePage(): React.JSX.Element {
   const { t } = useTranslation('later');
-  // She comes from another address, with the file that she has just saved there.
+  // She comes from another address, where she has just saved a file, copied its text, or left the codes open.
   const isImport = useSearchParams()[0].has('import');
   const detour = useDetour();
   const { wayBack } = detour;
+  const [imported, setImported] = useState<ImportPreview | null>(null);
+  const title = t(wayBack ? 'move.bring.title' : 'move.title');
+  if (imported !== null) {
+    return (
+      <Page title={title}>
+        <MoveResult imported={imported} />
+      </Page>
+    );
+  }
   return (
-    <Page title={t(wayBack ? 'move.bring.title' : 'move.title')} text={t(wayBack ? 'move.bring.text' : 'move.text')}>
+    <Page title={title} text={t(wayBack ? 'move.bring.text' : 'move.text')}>
       {wayBack ? (
         <Button size="lg" component={Link} to="/move/scan" state={detour} leftSection={<Icon name="camera" />}>
           {t('move.bring.scan')}
@@ -97,7 +103,12 @@ export default function MovePage(): React.JSX.Element {
           </SectionCard>
         </>
       )}
-      <Import />
+      <Import onDone={setImported} />
+      {isImport && !wayBack ? (
+        <Button size="lg" variant="light" component={Link} to="/move/scan" leftSection={<Icon name="camera" />}>
+          {t('transfer.scan')}
+        </Button>
+      ) : null}
       <Button size="lg" variant="default" leftSection={<Icon name="back" />} component={Link} to="/" {...wayBack}>
         {t('shell.back')}
       </Button>

@@ -12,7 +12,7 @@ interface Detour {
 
 export const useDetour = (): Detour => (useLocation().state as Detour | null) ?? {};
 
-/** Shown only while this device has no keys, because an import would erase them. */
+/** Shown only while this device has no keys, because new backups keep using a key that it has. */
 export function BringKeyOffer(): React.JSX.Element | null {
   const { t } = useTranslation('later');
   const location = useLocation();

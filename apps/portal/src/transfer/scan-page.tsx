@@ -1,35 +1,40 @@
-import { checkSeedPhrase } from '@wardkeep/client/internal';
 import { Button, Group, Progress, Text, TextInput } from '@mantine/core';
+import type { ImportPreview } from '@wardkeep/client/browser';
 import { AS_TYPED, ErrorText, Icon, Page, QrReader, SectionCard } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { useDetour } from './bring-key.js';
 import { collectFrame, isFrame, textOf, type Collected } from './frames.js';
+import { ImportForm } from './import-form.js';
 import { MoveResult } from './move-result.js';
-import { TakeOverForm } from './take-over.js';
 
-/** Asks for the transfer words. Accepts numbering, capitals and four-letter prefixes. */
-function Words({ exported, onDone }: { readonly exported: string; readonly onDone: () => void }): React.JSX.Element {
+interface WordsProps {
+  readonly exported: string;
+  readonly onDone: (imported: ImportPreview) => void;
+}
+
+/** Asks for the transfer words. */
+function Words({ exported, onDone }: WordsProps): React.JSX.Element {
   const { t } = useTranslation('later');
-  const [typed, setTyped] = useState('');
-  const passphrase = checkSeedPhrase(typed).words.join(' ');
+  const [passphrase, setPassphrase] = useState('');
   return (
-    <SectionCard title={t('transfer.words')} text={t('transfer.typeText')}>
-      <TakeOverForm
-        onImport={(client, replace, options) => client.importMove(exported, { passphrase, replace }, options)}
-        isDisabled={passphrase === ''}
-        onDone={onDone}
-      >
-        <TextInput
-          label={t('transfer.typed')}
-          {...AS_TYPED}
-          autoComplete="off"
-          value={typed}
-          onChange={(event) => setTyped(event.currentTarget.value)}
-        />
-      </TakeOverForm>
-    </SectionCard>
+    <ImportForm
+      title={t('transfer.words')}
+      text={t('transfer.typeText')}
+      onPreview={(client, options) => client.previewMove(exported, { passphrase }, options)}
+      onImport={(client, options) => client.importMove(exported, { passphrase }, options)}
+      isDisabled={passphrase.trim() === ''}
+      onDone={onDone}
+    >
+      <TextInput
+        label={t('transfer.typed')}
+        {...AS_TYPED}
+        autoComplete="off"
+        value={passphrase}
+        onChange={(event) => setPassphrase(event.currentTarget.value)}
+      />
+    </ImportForm>
   );
 }
 
@@ -38,7 +43,7 @@ export default function ScanPage(): React.JSX.Element {
   const { t } = useTranslation('later');
   const detour = useDetour();
   const [collected, setCollected] = useState<Collected | null>(null);
-  const [isDone, setDone] = useState(false);
+  const [imported, setImported] = useState<ImportPreview | null>(null);
   const [isForeign, setForeign] = useState(false);
   const exported = textOf(collected);
   const [read, count] = [collected?.parts.size ?? 0, collected?.count ?? 1];
@@ -46,14 +51,14 @@ export default function ScanPage(): React.JSX.Element {
     setForeign(!isFrame(text));
     setCollected((before) => collectFrame(before, text));
   };
-  const finish = (): void => {
+  const finish = (preview: ImportPreview): void => {
     setCollected(null);
-    setDone(true);
+    setImported(preview);
   };
-  if (isDone) {
+  if (imported !== null) {
     return (
       <Page title={t('transfer.scan')}>
-        <MoveResult />
+        <MoveResult imported={imported} />
       </Page>
     );
   }

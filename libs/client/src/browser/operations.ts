@@ -119,9 +119,11 @@ export const OPERATIONS = {
   checkWallets: shared(1),
   exportState: shared(1),
   exportPlainState: shared(0),
+  previewImport: shared(2),
   importState: exclusive(2),
   /** A short export for QR codes, without what the guardians return. It is no key file. */
   exportMove: shared(1),
+  previewMove: shared(2),
   /** Fetches what `exportMove` omitted, and imports the state. The move is done once a `checkUp` `isHeard`. */
   importMove: exclusive(2),
   /** Deletes this origin's stored state and its encryption key. */

@@ -60,7 +60,7 @@ interface JoinAndEnrolRequest extends Omit<EnrolRequest, 'federationId' | 'ident
 
 interface ImportOptions {
   readonly passphrase?: string;
-  /** Overwrite the existing state of this device. */
+  /** Overwrite the state of this device, instead of merging. */
   readonly replace?: boolean;
 }
 
@@ -85,6 +85,8 @@ export const keepUnchanged = later('keepUnchanged');
 export const exportState = later('exportState');
 export const exportPlainState = later('exportPlainState');
 export const exportMove = later('exportMove');
+export const previewImport = later('previewImport');
+export const previewMove = later('previewMove');
 export const openClaim = later('openClaim');
 export const recallGuess = later('recallGuess');
 export const estateRecord = later('estateRecord');

@@ -1,5 +1,5 @@
 /** Removes a claim from the device. */
-import { changeState, InputError, type ClientContext } from '../core/index.js';
+import { changeState, InputError, withDropped, type ClientContext } from '../core/index.js';
 import { findActs, withoutActs } from '../owner/acts/pending-acts.js';
 import { withOwnClaims } from '../owner/answers.js';
 import { isRecovery, uninstalledKeys } from './claim/erased-secrets.js';
@@ -34,6 +34,8 @@ export async function dropClaim(context: Pick<ClientContext, 'store'>, claimId: 
       .map((claim) => claim.claimId);
     // Without its keys, nobody could continue a claim or join that is sent again.
     const unusable = (['claim', 'join'] as const).flatMap((type) => findActs(state, { type, claimId }));
-    return { ...withOwnClaims(withoutActs(state, unusable), own), owners: [...state.owners, ...kept], claims, joins };
+    const ids = [...state.claims, ...state.joins].map((each) => each.claimId).filter((id) => id === claimId);
+    const rest = withDropped(withOwnClaims(withoutActs(state, unusable), own), ids);
+    return { ...rest, owners: [...state.owners, ...kept], claims, joins };
   });
 }

@@ -59,8 +59,6 @@ export const CLIENT_ERROR_CODES = [
   'STATE_EARLY_FORMAT',
   /** Another process or tab is using the device state. */
   'STATE_BUSY',
-  /** An import would replace existing device state. */
-  'STATE_NOT_EMPTY',
   /** A move omits statements that the guardians no longer return. */
   'STATE_OUTDATED',
   /** The passphrase is wrong, or the encrypted data was altered. */

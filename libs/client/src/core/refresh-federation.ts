@@ -105,7 +105,7 @@ export function stateOf(
 type StoredHome = Pick<FederationState, 'home' | 'formerHomes'>;
 
 /** The stored votes count too, so that guardians cannot take a device back to an earlier home by leaving votes out. */
-function homeStateOf(membership: Membership, votes: readonly string[], before: StoredHome = {}): StoredHome {
+export function homeStateOf(membership: Membership, votes: readonly string[], before: StoredHome = {}): StoredHome {
   const stored = collectHomeVotes(before.home ?? [], membership);
   const unknown = votes.filter((text) => before.home?.includes(text) !== true);
   const home = findHome([...stored, ...collectHomeVotes(unknown, membership)], membership);

@@ -6,10 +6,10 @@ import {
   encodeDeviceState,
   parseDeviceState,
   type DeviceState,
-  changeState,
   readState,
 } from '../core/index.js';
-import { withFederation } from '../core/refresh-federation.js';
+import { previewImported, type ImportPreview } from './import/preview.js';
+import { storeImported, type ImportContext } from './import/store-imported.js';
 import { isSealedLength, openState, sealState, STATE_SALT_BYTES } from './sealed-state.js';
 
 const PLAIN = 'wardkeep-state-plain:1:';
@@ -42,58 +42,34 @@ export async function exportPlainState(context: Pick<ClientContext, 'store'>): P
 }
 
 /**
- * Imports an exported state. Keys are never merged: a device that has any is left alone unless `replace` is set, so that no
- * pending enrolment or claim is lost silently. A device that has only joined federations keeps them and their invites.
+ * Merges an exported state into this device's. Neither loses a key, item, claim or pending act, and an old export takes nothing
+ * back. New backups keep using the device's key, unless it has no item with those guardians, or an imported key has taken one over.
+ * Import only what the user has chosen herself: whoever made the text has its keys too. Keep the old copy until a `checkUp` `isHeard`.
  *
  * @example
  * ```ts
- * const { backups } = await importState(context, text, { passphrase, replace: true });
+ * const { backups } = await importState(context, text, { passphrase });
  * ```
  * @param text - an encrypted or plain export. It may be wrapped or quoted, and an encrypted one may stand in a message
- * @throws InputError STATE_NOT_EMPTY, STATE_MALFORMED, STATE_UNSUPPORTED, PASSPHRASE_MISSING; PASSPHRASE_WRONG, also
- *   for altered text
+ * @param options - with `replace`, the export overwrites the device's state, whose keys are then lost
+ * @throws InputError STATE_MALFORMED, STATE_UNSUPPORTED, PASSPHRASE_MISSING; PASSPHRASE_WRONG, also for altered text
+ * @throws TooFewGuardiansError if the export has one of the device's items under another key, and guardians cannot say who holds it
  */
 export async function importState(
-  context: Pick<ClientContext, 'store'>,
+  context: ImportContext,
   text: string,
   options: { readonly passphrase?: string; readonly replace?: boolean } = {},
 ): Promise<DeviceState> {
   return storeImported(context, await parseDeviceState(await openExport(text, options.passphrase)), options);
 }
 
-/** @throws InputError STATE_NOT_EMPTY */
-export function storeImported(
-  context: Pick<ClientContext, 'store'>,
-  imported: DeviceState,
-  options: { readonly replace?: boolean },
-): Promise<DeviceState> {
-  return changeState(context, (state) => {
-    if (options.replace !== true) {
-      if (hasNoKeys(state)) return state.federations.reduce(keepJoined, imported);
-      throw new InputError('STATE_NOT_EMPTY', 'this device already has a state: set replace to overwrite it');
-    }
-    return { ...imported, federations: imported.federations.map((entry) => keepHighestEpoch(entry, state)) };
-  });
-}
-
-/** An old export must not roll the device back to an epoch that it knows has ended. */
-function keepHighestEpoch(
-  entry: DeviceState['federations'][number],
-  state: DeviceState,
-): DeviceState['federations'][number] {
-  const own = state.federations.find((federation) => federation.federationId === entry.federationId);
-  return { ...entry, highestEpoch: Math.max(entry.highestEpoch, own?.highestEpoch ?? 1) };
-}
-
-/** Adds a federation that the device had joined. If the export has it too, the later epoch and the device's invite count. */
-function keepJoined(imported: DeviceState, own: DeviceState['federations'][number]): DeviceState {
-  const other = imported.federations.find(({ federationId }) => federationId === own.federationId) ?? own;
-  const later = other.highestEpoch > own.highestEpoch ? { ...own, ...other } : { ...other, ...own };
-  return withFederation(imported, { ...later, token: own.token ?? other.token });
-}
-
-function hasNoKeys({ owners, backups, enrolments, claims, joins }: DeviceState): boolean {
-  return [owners, backups, enrolments, claims, joins].every((list) => list.length === 0);
+/** Says what {@link importState} would bring, and stores nothing. It has the same errors, and FederationSplitError. */
+export async function previewImport(
+  context: ImportContext,
+  text: string,
+  options: { readonly passphrase?: string } = {},
+): Promise<ImportPreview> {
+  return previewImported(context, await parseDeviceState(await openExport(text, options.passphrase)));
 }
 
 /**

@@ -7,7 +7,7 @@ import { checkUp } from '../check-up/check-up.js';
 import { changeState, memoryStore, type DeviceStore } from '../core/index.js';
 import { deviceOf } from '../federation/epoch-transition.fixture.js';
 import { enrolledOwner } from '../owner/enrolled-owner.fixture.js';
-import { exportMove, importMove } from './move.js';
+import { exportMove, importMove, previewMove } from './move.js';
 import { sealState } from './sealed-state.js';
 
 const federation = buildFederation({ guardians: 4 });
@@ -63,9 +63,13 @@ describe('when the guardians return what a move omits', () => {
     expect(await fresh.load()).toBe(await old.load());
   });
 
-  it('replaces keys only when asked to', async () => {
-    fresh = memoryStore(enrolled);
-    await expect(arrive(text)).rejects.toThrowCode('STATE_NOT_EMPTY');
+  it('shows the items first, and merges them with those that the device has', async () => {
+    const { enrolled: own } = await enrolledOwner(federation, nodes);
+    fresh = memoryStore(own);
+    const { federations } = await previewMove(device(fresh), text, { passphrase });
+    expect(federations).toMatchObject([{ known: 'these', changesKey: false, items: [{ effect: 'new' }] }]);
+    expect(await fresh.load()).toBe(own);
+    expect((await arrive(text)).backups).toHaveLength(2);
     expect((await importMove(device(fresh), text, { passphrase, replace: true })).backups).toHaveLength(1);
   });
 });

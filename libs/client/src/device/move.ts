@@ -23,7 +23,8 @@ import {
 } from '../core/index.js';
 import { parseStored } from '../core/state/parse-stored.js';
 import { getOwnerKey } from '../owner/owner-key.js';
-import { storeImported } from './export-state.js';
+import { previewImported, type ImportPreview } from './import/preview.js';
+import { storeImported } from './import/store-imported.js';
 import {
   digestOf,
   findBackupStatements,
@@ -91,7 +92,7 @@ export async function exportMove(context: ClientContext, passphrase: string): Pr
  * Fetches what {@link exportMove} omitted, and imports the state as `importState` does. After an error the device is
  * unchanged. The move is done only once a `checkUp` on this device `isHeard`: until then, keep the old one.
  *
- * @throws InputError STATE_NOT_EMPTY, STATE_MALFORMED, STATE_UNSUPPORTED, PASSPHRASE_WRONG; STATE_OUTDATED if
+ * @throws InputError STATE_MALFORMED, STATE_UNSUPPORTED, PASSPHRASE_WRONG; STATE_OUTDATED if
  *   guardians no longer return an omitted statement
  * @throws TooFewGuardiansError if a statement is missing, and too few guardians responded to tell why
  */
@@ -100,10 +101,23 @@ export async function importMove(
   text: string,
   options: { readonly passphrase: string; readonly replace?: boolean },
 ): Promise<DeviceState> {
+  return storeImported(context, await completeMove(context, text, options.passphrase), options);
+}
+
+/** Says what {@link importMove} would bring, and stores nothing. It has the same errors, and FederationSplitError. */
+export async function previewMove(
+  context: ClientContext,
+  text: string,
+  options: { readonly passphrase: string },
+): Promise<ImportPreview> {
+  return previewImported(context, await completeMove(context, text, options.passphrase));
+}
+
+async function completeMove(context: ClientContext, text: string, passphrase: string): Promise<DeviceState> {
   await cryptoReady();
-  const { sources, state } = await openMove(text, options.passphrase);
+  const { sources, state } = await openMove(text, passphrase);
   await Promise.all(sources.map((each) => restoreOmitted(context, state, each)));
-  return storeImported(context, await parseDeviceState(JSON.stringify(state)), options);
+  return parseDeviceState(JSON.stringify(state));
 }
 
 /** Changes one federation's entries of `state` in place. */

@@ -13,9 +13,12 @@ import {
 } from '@wardkeep/crypto/internal';
 import { canNormalize, KDF_FLOOR, normalizePassphrase, passphraseForms, TOO_NEW } from '@wardkeep/protocol/internal';
 import { InputError } from '../core/index.js';
+import { checkSeedPhrase } from '../secrets/seed-phrase.js';
 
 export const STATE_SALT_BYTES = 16;
 const MIN_PASSPHRASE_LENGTH = 8;
+/** A generated passphrase has at least this many words of the BIP-39 list. */
+const CODE_WORDS = 6;
 
 /** @throws InputError PASSPHRASE_MISSING if the passphrase is too short */
 export async function sealState(
@@ -55,7 +58,7 @@ export async function openState(
   aad: Uint8Array,
 ): Promise<Uint8Array> {
   let cause: unknown;
-  for (const form of passphraseForms(passphrase)) {
+  for (const form of formsOf(passphrase)) {
     const key = await keyOf(form, salt);
     try {
       for (const sealed of readings) {
@@ -73,6 +76,13 @@ export async function openState(
   throw new InputError('PASSPHRASE_WRONG', 'exported state cannot be decrypted: wrong passphrase or altered text', {
     cause,
   });
+}
+
+/** Generated words may be typed with numbers, capitals, commas or hyphens, or as their first four letters. */
+function formsOf(passphrase: string): string[] {
+  const { status, words } = checkSeedPhrase(passphrase);
+  const isCode = status !== 'unknown-words' && words.length >= CODE_WORDS;
+  return [...new Set([...(isCode ? [words.join(' ')] : []), ...passphraseForms(passphrase)])];
 }
 
 function keyOf(passphrase: string, salt: Uint8Array): Promise<Uint8Array> {

@@ -34,6 +34,7 @@ import { findObstacle, type RenewalObstacle } from '../owner/enrolment/stored-en
 import { finishesByItself } from '../owner/finish-enrolments.js';
 import { hasLaterRound } from '../owner/vault-share/rounds.js';
 import { unfinishedChangesIn, type UnfinishedChange } from '../owner/life-events/unfinished-changes.js';
+import { hasSideKey } from '../owner/owner-key.js';
 import { isUnopenedWill } from '../owner/unopened-will.js';
 import { lacksSpare } from '../owner/enrolment/spare.js';
 import { reportedCorrection } from '../core/clock-correction.js';
@@ -94,6 +95,8 @@ export interface BackupOverview extends Readonly<Pick<StoredBackup, 'identity' |
   readonly heirsSince: number | null;
   /** True if another backup holds the same device's vault share from a later round. */
   readonly hasLaterRound: boolean;
+  /** Set if it was imported beside the device's own items. A new item must copy nothing from it unasked. */
+  readonly hasSideKey?: true;
   /** The owner's warning address; null if there is none. */
   readonly mail: OwnMail | null;
 }
@@ -188,6 +191,7 @@ export async function deviceOverview(context: ClientContext): Promise<DeviceOver
           null,
         signedAt: lastSignedAt(backup, state),
         hasLaterRound: hasLaterRound(backup, state.backups),
+        ...(hasSideKey(state, backup) && { hasSideKey: true as const }),
         mail: await mailOf(state, backup),
       })),
     ),

@@ -17,6 +17,7 @@ import {
   openFederation,
   type ClientContext,
   type JoinedFederation,
+  type Outcome,
 } from '../core/index.js';
 import type { DeviceOwnerKey } from '../owner/owner-key.js';
 
@@ -37,6 +38,7 @@ export interface KeyReports {
   readonly owner: DeviceOwnerKey;
   /** By guardian index. */
   readonly reports: ReadonlyMap<number, KeyReport>;
+  readonly outcomes: readonly Outcome<KeyReport>[];
 }
 
 /** @param known - the key's items on this device */

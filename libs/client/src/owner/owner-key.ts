@@ -16,10 +16,19 @@ export interface DeviceOwnerKey {
   readonly stored: StoredOwner;
 }
 
-/** The device's newest owner key for a federation; null if it has none yet. */
+/** The key for new backups: the newest that is no side key, while any such key holds an item. Null if the device has none yet. */
 export function findOwnerKey(state: DeviceState, federationId: FederationId): DeviceOwnerKey | null {
-  return newestOf(state.owners.filter((owner) => owner.federationId === federationId));
+  const owners = state.owners.filter((owner) => owner.federationId === federationId);
+  const own = owners.filter(({ key }) => !hasSideKey(state, { ownerKey: key }));
+  const isInUse = [...state.backups, ...state.enrolments].some(({ ownerKey }) =>
+    own.some(({ key }) => key === ownerKey),
+  );
+  return newestOf(isInUse ? own : owners);
 }
+
+/** Whether an item was imported beside this device's own. It may be a stranger's, so other items copy nothing from it unasked. */
+export const hasSideKey = ({ sideKeys = [] }: DeviceState, { ownerKey }: Pick<StoredBackup, 'ownerKey'>): boolean =>
+  sideKeys.includes(ownerKey);
 
 /**
  * The owner key that a backup names.

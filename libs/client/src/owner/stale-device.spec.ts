@@ -272,6 +272,7 @@ const EXEMPT: readonly OperationName[] = [
   // move.spec.ts takes these through a reshare.
   'exportMove',
   'importMove',
+  'previewMove',
   // Has a test of its own below.
   'listUnreachableGuardians',
   'checkWebAssembly',
@@ -292,6 +293,7 @@ const EXEMPT: readonly OperationName[] = [
   'keepUnchanged',
   'listUnfinishedChanges',
   'importState',
+  'previewImport',
   'inspectVaultShares',
   'joinedGuardians',
   'nameExecutors',

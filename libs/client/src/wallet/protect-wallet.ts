@@ -25,7 +25,7 @@ import { enrol } from '../owner/enrol.js';
 import { findCommitted } from '../owner/enrolment/find-committed.js';
 import { isKeyReported } from '../owner/enrolment/refused-key.js';
 import { isSameBackup } from '../owner/same-backup.js';
-import { discardPending } from '../owner/enrolment/stored-enrolment.js';
+import { discardPending, withoutEnrolments } from '../owner/enrolment/stored-enrolment.js';
 import { isRecent } from '../owner/finish-enrolments.js';
 import { joinAndEnrol } from '../owner/join-and-enrol.js';
 import { resumeEnrolment } from '../owner/resume-enrolment.js';
@@ -170,7 +170,7 @@ async function enrolWallet(
     // Earlier attempts go only once this one is stored.
     if (earlier.size > 0)
       await changeState(context, (now) => {
-        const next = { ...now, enrolments: now.enrolments.filter(({ backupId }) => !earlier.has(backupId)) };
+        const next = withoutEnrolments(now, ({ backupId }) => earlier.has(backupId));
         return firstAttempts(next, request).length > 0 || findWalletBackup(next, wallet, known) !== null ? next : now;
       });
   }

@@ -10,6 +10,8 @@ export function presentNameOf(backups: readonly BackupOverview[]): IdentityInput
   return names[0] === undefined ? null : identityInputOf(names[0]);
 }
 
-/** The warning address of this person's newest item that has one; empty if none has. */
+/** The warning address of this person's newest item that has one, except an item with a side key; empty if none has. */
 export const warningAddressOf = (backups: readonly BackupOverview[], identity: IdentityInput | null): string =>
-  itemsOfPerson(backups.map(withOwnerName), identity, Date.now()).flatMap(({ mail }) => mail?.address ?? [])[0] ?? '';
+  itemsOfPerson(backups.map(withOwnerName), identity, Date.now())
+    .filter(({ hasSideKey }) => hasSideKey !== true)
+    .flatMap(({ mail }) => mail?.address ?? [])[0] ?? '';

@@ -81,7 +81,7 @@ export function heirsOf(choice: HeirsChoice, { plans, backupId, owner = {}, now 
   const matchingPlans = plans.filter(
     (each) => canGrow(each) && mayBelongTo(each, owner, now) && keyOf(each.people) === keyOf(people),
   );
-  const plan = findPlan(matchingPlans, backupId) ?? matchingPlans[0];
+  const plan = findPlan(matchingPlans, backupId) ?? matchingPlans.find(({ items }) => !items[0].backup.hasSideKey);
   return plan === undefined ? { plan: null, people, together, previous } : { plan, people: [], together, previous };
 }
 

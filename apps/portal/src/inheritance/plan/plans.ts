@@ -15,7 +15,7 @@ export interface InheritancePlan {
   readonly unlock: 'phrase' | 'quorum';
   /** Empty if anyone with the secret phrase may claim, or if the owner has removed every heir. */
   readonly people: readonly ExecutorDraft[];
-  /** Oldest first. */
+  /** Oldest first, but those with a side key last: a new item copies the first one's details. */
   readonly items: readonly [PlanItem, ...PlanItem[]];
 }
 
@@ -51,7 +51,8 @@ export function plansOf(
   now: number,
 ): readonly InheritancePlan[] {
   const groups: { key: string; items: [PlanItem, ...PlanItem[]] }[] = [];
-  for (const item of [...items].sort((a, b) => a.backup.committedAt - b.backup.committedAt)) {
+  const sideOf = ({ backup }: PlanItem): number => (backup.hasSideKey ? 1 : 0);
+  for (const item of items.toSorted((a, b) => sideOf(a) - sideOf(b) || a.backup.committedAt - b.backup.committedAt)) {
     const key = planKey(item, now);
     const group = groups.find((each) => each.key === key && mayBelongTo(each, item.backup, now));
     if (group === undefined) groups.push({ key, items: [item] });

@@ -1,6 +1,15 @@
 import { describe, expect, it } from '@jest/globals';
-import { argon2id, encodeBase64url, padPadme, sealAead, SecretBytes, systemRng, utf8 } from '@wardkeep/crypto/internal';
-import { KDF_FLOOR, toMembershipRecord } from '@wardkeep/protocol/internal';
+import {
+  argon2id,
+  encodeBase64url,
+  padPadme,
+  sealAead,
+  SecretBytes,
+  signingKeyPairFromSeed,
+  systemRng,
+  utf8,
+} from '@wardkeep/crypto/internal';
+import { KDF_FLOOR, publicKeyText, toMembershipRecord } from '@wardkeep/protocol/internal';
 import { buildFederation, sampleStatements, seededRng } from '@wardkeep/testing';
 import { EMPTY_STATE, encodeDeviceState, parseDeviceState, type DeviceState } from './device-state.js';
 import { exportPlainState, exportState, importState } from '../../device/export-state.js';
@@ -25,7 +34,7 @@ const full: DeviceState = {
       token: SecretBytes.random(seededRng('token'), 16),
     },
   ],
-  owners: [{ federationId, key: samples.manifest.body.header.ownerKey, seed: secret, createdAt: 3 }],
+  owners: [{ federationId, key: publicKeyText(signingKeyPairFromSeed(secret.reveal())), seed: secret, createdAt: 3 }],
 };
 const full2 = { ...full, federations: full.federations.map((entry) => ({ ...entry, highestEpoch: 2 })) };
 
@@ -41,7 +50,7 @@ describe('when a device state is stored', () => {
     { contents: { identity: 'AAAAAAAAAAA' } },
     { bundlePlanKey: secret, stagedPolicies: [{ number: 2, issuedAt: 5 }] },
   ])(
-    'writes version 5 for a backup with %j, reads it back, and keeps a release to heirs of version 3',
+    'writes version 6 for a backup with %j, reads it back, and keeps a release to heirs of version 3',
     async (members) => {
       const { ownerKey } = samples.manifest.body.header;
       const texts = { manifest: samples.manifest.text, epochPart: samples.manifest.text, policy: samples.policy.text };
@@ -57,7 +66,7 @@ describe('when a device state is stored', () => {
         ...members,
       };
       const text = encodeDeviceState({ ...full, backups: [backup] });
-      expect(JSON.parse(text).version).toBe(5);
+      expect(JSON.parse(text).version).toBe(6);
       expect((await parseDeviceState(text)).backups).toEqual([backup]);
 
       const stored = JSON.parse(text);
@@ -125,7 +134,7 @@ describe('when a device state is stored', () => {
     ['version 0', JSON.stringify({ ...EMPTY_STATE, version: 0 }), 'STATE_MALFORMED'],
     ['an unknown member', JSON.stringify({ ...EMPTY_STATE, version: 3, more: 1 }), 'STATE_MALFORMED'],
     ['an unknown member in version 2', JSON.stringify({ ...EMPTY_STATE, version: 2, more: 1 }), 'STATE_MALFORMED'],
-    ['a later version', JSON.stringify({ version: 6 }), 'STATE_UNSUPPORTED'],
+    ['a later version', JSON.stringify({ version: 7 }), 'STATE_UNSUPPORTED'],
   ])('throws for %s', async (_name, text, code) => {
     await expect(parseDeviceState(text)).rejects.toThrowCode(code, 'InputError');
   });
@@ -157,7 +166,7 @@ describe('when a state is changed', () => {
   });
 
   it('leaves a state of a later version as it is, even for an import that replaces', async () => {
-    const later = JSON.stringify({ version: 6 });
+    const later = JSON.stringify({ version: 7 });
     const store = memoryStore(later);
     const exported = await exportPlainState({ store: memoryStore(encodeDeviceState(full)) });
     await expect(importState({ store }, exported, { replace: true })).rejects.toThrowCode('STATE_UNSUPPORTED');
@@ -250,24 +259,36 @@ describe('when a state is exported', () => {
     expect(await store.load()).toBe(encodeDeviceState({ ...full, federations }));
   });
 
-  it("takes the export's epoch if that is later, and its invite if the device has none", async () => {
+  it("takes the export's invite if the device has none, but no epoch that guardians have not signed", async () => {
     const federations = full.federations.map((entry) => ({ ...entry, token: null }));
     const store = memoryStore(encodeDeviceState({ ...EMPTY_STATE, federations }));
     await importState({ store }, await exportPlainState({ store: memoryStore(encodeDeviceState(full2)) }));
-    expect(await store.load()).toBe(encodeDeviceState(full2));
+    expect(await store.load()).toBe(encodeDeviceState(full));
   });
 
-  it("throws STATE_NOT_EMPTY if the device's only key is that of a joined claim", async () => {
-    const { id: claimId, text: join } = samples.manifest;
-    const joins = [{ federationId, claimId, join, parcels: [], signingSeed: secret, joinedAt: 1 }];
-    const store = memoryStore(encodeDeviceState({ ...full, owners: [], joins }));
-    await expect(importState({ store }, await exportPlainState(context))).rejects.toThrowCode('STATE_NOT_EMPTY');
+  it.each([
+    'Legal Winner Thank Year Wave Sausage ',
+    '1. legal 2. winner 3. thank 4. year 5. wave 6. sausage',
+    '1 LEGAL\n2 WINNER\n3 THANK\n4 YEAR\n5 WAVE\n6 SAUSAGE',
+    'legal-winner-thank-year-wave-sausage',
+    'legal, winner,  thank, year, wave, sausage.',
+    'lega winn than year wave saus',
+  ])('opens with generated words that are typed as %j', async (typed) => {
+    const store = memoryStore();
+    const text = await exportState(context, 'legal winner thank year wave sausage');
+    await importState({ store }, text, { passphrase: typed });
+    expect(await store.load()).toBe(encodeDeviceState(full));
   });
 
-  it('does not replace a state unless asked to, and never forgets the highest epoch', async () => {
+  it('opens with a chosen passphrase that only looks like such words', async () => {
+    const [store, chosen] = [memoryStore(), 'Legal Winner, Thank Year Wave Sausage!'];
+    await importState({ store }, await exportState(context, chosen), { passphrase: chosen });
+    expect(await store.load()).toBe(encodeDeviceState(full));
+  });
+
+  it('never forgets the highest epoch, even if it is asked to replace the state', async () => {
     const store = memoryStore(encodeDeviceState(full2));
     const text = await exportPlainState(context);
-    await expect(importState({ store }, text)).rejects.toThrowCode('STATE_NOT_EMPTY');
     const { federations } = await importState({ store }, text, { replace: true });
     expect(federations.map(({ highestEpoch }) => highestEpoch)).toEqual([2]);
   });

@@ -4,6 +4,7 @@ import {
   epochField,
   federationIdField,
   membershipRecord,
+  signingKeyField,
   statementIdField,
   timestampField,
 } from '@wardkeep/protocol/internal';
@@ -21,7 +22,7 @@ import { parseStored } from './parse-stored.js';
 import { secretField } from './secret-field.js';
 
 /** Version of the stored format. A reader refuses a higher one, so it never overwrites what it does not understand. */
-const STATE_VERSION = 5;
+const STATE_VERSION = 6;
 
 const federationState = z.strictObject({
   federationId: federationIdField,
@@ -76,6 +77,10 @@ const deviceState = z.strictObject({
   /** Recoveries that are hers although `claims` lacks them: another device's, or dropped from this one. */
   ownClaims: z.array(statementIdField).optional(),
   exposures: z.array(exposureState).optional(),
+  /** The owner keys that an import has put beside this device's own. New items take neither them nor their items' settings. */
+  sideKeys: z.array(signingKeyField).optional(),
+  /** The ids of dropped claims, and of the manifests of dropped enrolments, so that an older key file does not bring them back. */
+  dropped: z.array(statementIdField).optional(),
 });
 export type DeviceState = z.output<typeof deviceState>;
 
@@ -113,7 +118,8 @@ export async function parseDeviceState(text: string): Promise<DeviceState> {
     const todo = `ask the guardians for exports and open the backups by emergency recovery (${EARLY_FORMAT_GUIDE})`;
     throw new InputError('STATE_EARLY_FORMAT', `device state is in the early format: ${todo}`);
   }
-  if (version === STATE_VERSION) return parseStored(deviceState, members);
+  // Version 6 only added optional members.
+  if (version >= 5) return parseStored(deviceState, members);
   const fourth =
     version === 4 ? members : migrateToVersion4(version === 3 ? members : await migrateToVersion3(members));
   return parseStored(deviceState, migrateToVersion5(fourth));

@@ -1,4 +1,5 @@
 /** The device store, and serialised updates to it. */
+import type { StatementId } from '@wardkeep/protocol/internal';
 import { EMPTY_STATE, encodeDeviceState, parseDeviceState, type DeviceState } from './device-state.js';
 import { createStoreQueue } from './store-queue.js';
 
@@ -14,6 +15,9 @@ export interface DeviceStore {
    */
   exclusively?<T>(work: () => Promise<T>): Promise<T>;
 }
+
+/** Each id makes a move by QR codes longer. */
+const MAX_DROPPED = 32;
 
 /** Keeps concurrent operations from overwriting each other's updates. */
 const queueUpdate = createStoreQueue();
@@ -71,3 +75,9 @@ export function withEntry<T>(list: readonly T[], entry: T, replaces: (old: T) =>
   rest.splice(at === -1 ? rest.length : at, 0, entry);
   return rest;
 }
+
+/** Records that the user has discarded these claims, or the enrolments with these manifests. */
+export const withDropped = (state: DeviceState, ids: readonly StatementId[]): DeviceState =>
+  ids.length === 0
+    ? state
+    : { ...state, dropped: [...new Set([...(state.dropped ?? []), ...ids])].slice(-MAX_DROPPED) };

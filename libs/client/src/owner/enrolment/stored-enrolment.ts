@@ -19,6 +19,7 @@ import {
   changeState,
   InputError,
   readState,
+  withDropped,
   withEntry,
   type ClientContext,
   type DeviceState,
@@ -112,10 +113,15 @@ export async function discardPending(
   context: ClientContext,
   backup: Pick<StoredBackup, 'federationId' | 'backupId'>,
 ): Promise<void> {
-  await changeState(context, (state) => ({
-    ...withStagedPolicies(state),
-    enrolments: state.enrolments.filter((entry) => !isSameBackup(entry, backup)),
-  }));
+  await changeState(context, (state) =>
+    withoutEnrolments(withStagedPolicies(state), (entry) => isSameBackup(entry, backup)),
+  );
+}
+
+/** Discards pending versions for good: an import does not bring them back. */
+export function withoutEnrolments(state: DeviceState, isGone: (entry: StoredEnrolment) => boolean): DeviceState {
+  const ids = state.enrolments.filter(isGone).map(({ manifest }) => parseEnvelope(manifest).id);
+  return { ...withDropped(state, ids), enrolments: state.enrolments.filter((entry) => !isGone(entry)) };
 }
 
 /**

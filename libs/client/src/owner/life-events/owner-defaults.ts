@@ -5,6 +5,7 @@ import { openFederation, readState, type ClientContext } from '../../core/index.
 import type { EnrolRequest } from '../enrol.js';
 import { fetchPolicy } from '../fetch-policy.js';
 import { finishesByItself } from '../finish-enrolments.js';
+import { hasSideKey } from '../owner-key.js';
 import { distinctLabel } from '../secret-label.js';
 import { itemsOfPerson } from './same-person.js';
 import { storedIdentityOf } from './stored-identity.js';
@@ -48,7 +49,8 @@ export async function ownerDefaults(context: ClientContext, request: OwnerDefaul
   const always = { label, remembersName: true };
   const given = request.mail ?? (request.plan ? findOwnerMail(request.plan) : findMailAddress(request.contact ?? ''));
   if (given !== null) return always;
-  for (const { backupId } of itemsOfPerson(items, storedIdentityOf(state, request.identity), now)) {
+  const own = items.filter((item) => !hasSideKey(state, item));
+  for (const { backupId } of itemsOfPerson(own, storedIdentityOf(state, request.identity), now)) {
     const { plan, hasConditionsToChoose } = await fetchPolicy(context, backupId, federationId);
     const mail = plan === null || hasConditionsToChoose ? null : findOwnerMail(plan);
     if (mail !== null) return { ...always, mail, language: request.language ?? plan?.owner.language };

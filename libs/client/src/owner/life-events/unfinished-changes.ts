@@ -10,7 +10,7 @@ import {
 import { readState, type ClientContext, type DeviceState, type StoredBackup } from '../../core/index.js';
 import { withPendingPolicy } from '../acts/pending-acts.js';
 import { mailOf } from '../confirm-mail.js';
-import { getOwnerKey } from '../owner-key.js';
+import { getOwnerKey, hasSideKey } from '../owner-key.js';
 import { readPlan } from '../read-policy.js';
 import { hasMemorable, hasPhrase } from '../version-locks.js';
 import { firstPhraseOf, highestOf, numberOf } from './change-numbers.js';
@@ -34,6 +34,7 @@ export interface UnfinishedChange {
 
 interface Item extends StoredBackup {
   readonly address: string | null;
+  readonly hasSideKey: boolean;
   readonly heirs: readonly IdentityInput[];
   /** The heirs once a pending change is confirmed. */
   readonly nextHeirs: readonly IdentityInput[];
@@ -88,7 +89,13 @@ async function readItem(state: DeviceState, stored: StoredBackup): Promise<Item>
       identityInputOf(identity),
     );
   const [heirs, next] = [await heirsOf(stored), withPendingPolicy(state, stored)];
-  return { ...stored, address, heirs, nextHeirs: next === stored ? heirs : await heirsOf(next) };
+  return {
+    ...stored,
+    address,
+    hasSideKey: hasSideKey(state, stored),
+    heirs,
+    nextHeirs: next === stored ? heirs : await heirsOf(next),
+  };
 }
 
 /** An item from which she has removed one of this item's heirs, and to which she has not added him again. */
@@ -126,6 +133,6 @@ function findOtherAddress(item: Item, hers: readonly Item[], now: number): Item 
   const signedAt = ({ policy }: Item): number => parseEnvelopeOf(policy, 'policy').body.issuedAt;
   const [newest] = hers
     .filter((other) => isShared(other) && haveSameOwner(item, other, now))
-    .sort((a, b) => signedAt(b) - signedAt(a));
+    .sort((a, b) => Number(a.hasSideKey) - Number(b.hasSideKey) || signedAt(b) - signedAt(a));
   return isShared(item) && newest?.address !== item.address ? newest : undefined;
 }
