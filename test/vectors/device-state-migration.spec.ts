@@ -95,6 +95,17 @@ beforeAll(() => cryptoReady());
 describe('when a state of version 1 or 2 is migrated', () => {
   const frozen = filesIn(RELEASES_FOLDER).filter((path) => /\/(cli\/.*state|browser\/.*)\.json\.gz$/.test(path));
 
+  it('imports the state of every release as it is, also a second time', async () => {
+    for (const stored of [...Object.values(states), ...frozen.map(frozenState)]) {
+      const [store, text] = [
+        client.memoryStore(),
+        await client.exportPlainState({ store: client.memoryStore(stored) }),
+      ];
+      for (let round = 0; round < 2; round++) await client.importState({ store }, text);
+      expect(await store.load()).toBe(await migrated(stored));
+    }
+  }, 60_000);
+
   it.each([...Object.entries(states), ...frozen.map((path) => [path, frozenState(path)] as [string, string])])(
     'keeps every value of %s, and no marker',
     async (_name, stored) => {

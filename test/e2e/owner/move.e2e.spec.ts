@@ -2,7 +2,8 @@
 /** How many QR codes two backups take with four real nodes, as their history grows (docs/adr/devices.md). */
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import * as client from '@wardkeep/client/internal';
-import { RunningFederation } from '../harness/index.js';
+import { lie } from '@wardkeep/testing';
+import { RunningFederation, type Answer } from '../harness/index.js';
 import { agreeAll, untilStage } from '../harness/reshares.js';
 import { SharedTime } from '../support/claims/index.js';
 import { ownerWithOldKeyFile } from '../support/claims/old-key-file.js';
@@ -35,6 +36,14 @@ async function codesToMove(old: client.ClientContext, shown = old): Promise<numb
 }
 
 it('takes at most ten codes for a seed and a will with two heirs', async () => {
+  expect(await codesToMove(phone)).toBeLessThanOrEqual(10);
+});
+
+it("omits the home's votes, which the new phone gets from the guardians", async () => {
+  const text = await client.exportMove(phone, passphrase);
+  const withoutHome = lie('/v1/federation', ({ home: _, ...rest }: Answer) => rest);
+  const fresh = faulty({ ...phone, store: client.memoryStore() }, withoutHome);
+  await expect(client.importMove(fresh, text, { passphrase })).rejects.toThrowCode('STATE_OUTDATED');
   expect(await codesToMove(phone)).toBeLessThanOrEqual(10);
 });
 

@@ -1,12 +1,15 @@
 // @tier ci
 import { beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { concatBytes, encodeBase32, systemRng, utf8 } from '@wardkeep/crypto/internal';
+import { parseEnvelopeOf, signStatement } from '@wardkeep/protocol/internal';
 import { buildFederation, drop, inMemoryNodes, lie, type Fault, type InMemoryNodes } from '@wardkeep/testing';
 import { deflateSync } from 'fflate';
 import { checkUp } from '../check-up/check-up.js';
 import { changeState, memoryStore, type DeviceStore } from '../core/index.js';
 import { deviceOf } from '../federation/epoch-transition.fixture.js';
 import { enrolledOwner } from '../owner/enrolled-owner.fixture.js';
+import { getOwnerKey } from '../owner/owner-key.js';
+import { exportPlainState, importState } from './export-state.js';
 import { exportMove, importMove, previewMove } from './move.js';
 import { sealState } from './sealed-state.js';
 
@@ -53,10 +56,13 @@ describe('when the guardians return what a move omits', () => {
     const old = memoryStore(enrolled);
     await changeState({ store: old }, (state) => ({
       ...state,
-      backups: state.backups.map((backup) => ({
-        ...backup,
-        policy: backup.policy.replace('"number":1', '"number":2'),
-      })),
+      backups: state.backups.map((backup) => {
+        const { body } = parseEnvelopeOf(backup.policy, 'policy');
+        return {
+          ...backup,
+          policy: signStatement<'policy'>({ ...body, number: 2 }, getOwnerKey(state, backup).key).text,
+        };
+      }),
       mails: [{ address: '#anna@example.org', code: '123456', confirmedAt: null }],
     }));
     await arrive(await exportMove(device(old), passphrase));
@@ -127,5 +133,16 @@ describe('after a reshare', () => {
     await arrive(await exportMove(device(memoryStore(enrolled)), passphrase));
     expect(await fresh.load()).toBe(enrolled);
     expect(await checkUp(device(fresh))).toMatchObject({ isHeard: true, moved: { from: 1, to: 2 } });
+  });
+
+  it('merges the new epoch into a device that is behind, and takes none back', async () => {
+    await arrive(await exportMove(device(memoryStore(enrolled)), passphrase));
+    await checkUp(device(fresh));
+    const [behind, ahead] = [memoryStore(enrolled), await fresh.load()];
+    await importState(device(fresh), await exportPlainState({ store: behind }));
+    expect(await fresh.load()).toBe(ahead);
+    const { federations } = await importState(device(behind), await exportPlainState({ store: fresh }));
+    expect(federations).toMatchObject([{ highestEpoch: 2 }]);
+    expect(await checkUp(device(behind))).toMatchObject({ isHeard: true, backups: [{ isRecoverable: true }] });
   });
 });

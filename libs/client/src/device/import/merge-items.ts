@@ -96,7 +96,7 @@ function missedStatements(newer: StoredBackup, older: StoredBackup): string[] {
   });
 }
 
-/** What either device has learned about one version. */
+/** What either device has learned about one version. The next check-up brings the epoch part up to date. */
 function versionFacts(one: StoredBackup, other: StoredBackup): Partial<StoredBackup> {
   return {
     label: one.label === '' ? other.label : one.label,
@@ -105,7 +105,6 @@ function versionFacts(one: StoredBackup, other: StoredBackup): Partial<StoredBac
     vaultShares: one.vaultShares ?? other.vaultShares,
     formerContentKey: one.formerContentKey ?? other.formerContentKey,
     bundlePlanKey: one.bundlePlanKey ?? other.bundlePlanKey,
-    epochPart: (bodyOf(other.epochPart).epoch > bodyOf(one.epochPart).epoch ? other : one).epochPart,
     receipts: (other.receipts.length > one.receipts.length ? other : one).receipts,
   };
 }

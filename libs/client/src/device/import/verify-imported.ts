@@ -5,12 +5,19 @@ import {
   parseEnvelope,
   parseEnvelopeOf,
   publicKeyText,
+  verifyEpochPart,
   verifyManifest,
   verifyParsed,
   type FederationId,
 } from '@wardkeep/protocol/internal';
-import { InputError, type DeviceState, type StoredBackup, type StoredEnrolment } from '../../core/index.js';
-import { verifiedMembershipInSteps } from '../../core/merge-memberships.js';
+import {
+  getFederationState,
+  InputError,
+  type DeviceState,
+  type StoredBackup,
+  type StoredEnrolment,
+} from '../../core/index.js';
+import { verifiedMembership, verifiedMembershipInSteps } from '../../core/merge-memberships.js';
 
 /** @throws InputError STATE_MALFORMED */
 export async function verifyImported(state: DeviceState): Promise<void> {
@@ -55,15 +62,17 @@ function verifyItem(state: DeviceState, item: StoredBackup | StoredEnrolment): v
     state.owners.some((owner) => owner.federationId === federationId && owner.key === ownerKey),
     'it lacks the owner key of an item',
   );
-  const { header } = verifyManifest(item.manifest, { federationId }).body;
+  const manifest = verifyManifest(item.manifest, { federationId });
+  const { header } = manifest.body;
   verifySigned(item.policy, federationId);
   const policy = parseEnvelopeOf(item.policy, 'policy').body;
   requireThat(
     header.backupId === backupId && header.backupVersion === backupVersion && policy.backupId === backupId,
     'an item has the statements of another',
   );
-  // The device reads these without a further check.
-  parseEnvelopeOf(item.epochPart, 'epoch-part');
+  // A fault in any of the following would stop the check-up of the device's other items too.
+  const { membership, split } = getFederationState(state, federationId);
+  if (split === undefined) verifyEpochPart(item.epochPart, manifest, verifiedMembership(membership, federationId));
   for (const { receipt } of item.receipts) parseEnvelopeOf(receipt, 'receipt');
   for (const text of ('recentStatements' in item && item.recentStatements) || []) {
     const { body } = parseEnvelope(text);
