@@ -19,11 +19,14 @@ function Item({ item }: { readonly item: ImportedItem }): React.JSX.Element {
   const format = useFormat();
   const { label, savedAt, heirs, mail, effect, isDeleted, isUnfinished } = item;
   const unreadable = t('move.preview.unreadable');
-  const names = Array.isArray(heirs) ? heirs.map((identity) => readableIdentity({ identity })).join('; ') : '';
+  const names = heirs === 'anyone' ? '' : (heirs ?? []).map((identity) => readableIdentity({ identity })).join('; ');
   const heirsText = heirs === 'anyone' ? t('move.preview.anyone') : names || t('move.preview.nobody');
   return (
     <Stack gap={4} style={{ overflowWrap: 'anywhere' }}>
-      <Text fw={600}>{label === '' ? t('move.preview.unnamed') : label}</Text>
+      <Divider mb="xs" />
+      <Text size="lg" fw={700}>
+        {label === '' ? t('move.preview.unnamed') : label}
+      </Text>
       {effect === 'new' ? null : <Text size="sm">{t(`move.preview.${effect}`)}</Text>}
       {isDeleted || isUnfinished ? (
         <Text size="sm">{t(`move.preview.${isDeleted ? 'deleted' : 'unfinished'}`)}</Text>

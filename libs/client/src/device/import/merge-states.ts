@@ -36,7 +36,7 @@ export function mergeStates(
     const item = findItem(merged, each.backupId);
     return (item === undefined ? hasEveryKey : hasKeyOf(item)) ? each : { ...each, isAnswered: undefined };
   });
-  const ownClaims = [...new Set([...(own.ownClaims ?? []), ...((hasEveryKey && imported.ownClaims) || [])])];
+  const ownClaims = [...new Set([...(own.ownClaims ?? []), ...(hasEveryKey ? (imported.ownClaims ?? []) : [])])];
   const inUse = new Set([
     ...[...merged.claims, ...merged.joins].map(({ claimId }) => claimId),
     ...merged.enrolments.map(({ manifest }) => parseEnvelope(manifest).id),

@@ -74,7 +74,7 @@ function verifyItem(state: DeviceState, item: StoredBackup | StoredEnrolment): v
   const { membership, split } = getFederationState(state, federationId);
   if (split === undefined) verifyEpochPart(item.epochPart, manifest, verifiedMembership(membership, federationId));
   for (const { receipt } of item.receipts) parseEnvelopeOf(receipt, 'receipt');
-  for (const text of ('recentStatements' in item && item.recentStatements) || []) {
+  for (const text of 'committedAt' in item ? (item.recentStatements ?? []) : []) {
     const { body } = parseEnvelope(text);
     requireThat('backupId' in body && body.backupId === backupId, 'an item has the statements of another');
   }
