@@ -24,7 +24,7 @@ function Words({ exported, onDone }: WordsProps): React.JSX.Element {
       text={t('transfer.typeText')}
       onPreview={(client, options) => client.previewMove(exported, { passphrase }, options)}
       onImport={(client, options) => client.importMove(exported, { passphrase }, options)}
-      isDisabled={passphrase.trim() === ''}
+      isDisabled={passphrase === ''}
       onDone={onDone}
     >
       <TextInput

@@ -122,3 +122,18 @@ it('gives a new item nothing from a plan whose conditions she has yet to choose'
     'choose yours first',
   );
 });
+
+describe('when an imported item with a side key names the same heir', () => {
+  const item = itemOf('imported', [BEN]);
+  const imported = { ...item, backup: { ...item.backup, committedAt: -1, hasSideKey: true as const } };
+  const templateFrom = (...all: typeof items) =>
+    heirsOf(person(BEN), { plans: plansWith(...all), backupId: undefined, now: NOW })?.plan?.items[0].backup.backupId;
+
+  it("copies the details of the device's own item, although the imported one is older", () => {
+    expect(templateFrom(imported, itemOf('seed', [BEN]))).toBe('seed');
+  });
+
+  it('joins no plan that only imported items have', () => {
+    expect([templateFrom(item), templateFrom(imported)]).toEqual(['imported', undefined]);
+  });
+});

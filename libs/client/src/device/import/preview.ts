@@ -34,6 +34,7 @@ export interface ImportPreview {
   readonly changesDevice: boolean;
 }
 
+/** One federation's part of an {@link ImportPreview}. */
 export interface ImportedFederation {
   /** From the verified membership. */
   readonly federation: FederationView;
@@ -64,7 +65,7 @@ export interface ImportedItem {
   readonly mail?: string | null;
 }
 
-export interface ImportedClaim {
+interface ImportedClaim {
   readonly kind: 'recovery' | 'inheritance';
   /** The verification words of the claim, or of the join. */
   readonly words: readonly string[];
