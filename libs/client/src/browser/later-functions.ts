@@ -15,6 +15,7 @@ export { changeOwnerContact } from '../owner/change-owner-contact.js';
 export { previewPolicyChange, changePolicyChecked } from '../owner/changes/checked-policy.js';
 export { previewRenewal, renew } from '../owner/changes/renew.js';
 export { deleteBackup } from '../owner/delete-backup.js';
+export { eraseExported, exportFederation } from '../device/leave.js';
 export { resendAct } from '../device/resend-act.js';
 export { undoChange } from '../owner/undo-change.js';
 export { requestErasure } from '../owner/request-erasure.js';

@@ -40,6 +40,8 @@ export const OPERATIONS = {
   findFederation: shared(1),
   /** The same for an invite that anyone may have put into a link. */
   findLinkedFederation: shared(1),
+  /** The federation of the node at a URL, with the app's home. Stores nothing. */
+  findAppHome: shared(1),
   /** Reads a joined federation from the stored state. Makes no request. */
   federation: shared(1),
   refreshFederation: shared(1),
@@ -118,6 +120,10 @@ export const OPERATIONS = {
   restoreWallet: exclusive(1),
   checkWallets: shared(1),
   exportState: shared(1),
+  /** Exports one federation's part of the state, for an app at another address. */
+  exportFederation: shared(1),
+  /** Erases that part, unless it has gained a key or an act since the export. */
+  eraseExported: exclusive(2),
   exportPlainState: shared(0),
   previewImport: shared(2),
   importState: exclusive(2),
