@@ -77,7 +77,7 @@ function optionsOf(values: Values): StartOptions {
     folder,
     // DATABASE_URL: A PostgreSQL connection URL. Without it, the node uses SQLite in its folder.
     databaseUrl: process.env.DATABASE_URL ?? undefined,
-    // WARDKEEP_PORTAL_APP: Folder of the built portal, instead of the bundled one.
+    // WARDKEEP_PORTAL_APP: Folder of the built guardian's page, instead of the bundled one.
     portalApp: process.env.WARDKEEP_PORTAL_APP,
     // WARDKEEP_ADMIN_APP: Folder of the built admin app, instead of the bundled one.
     adminApp: process.env.WARDKEEP_ADMIN_APP,

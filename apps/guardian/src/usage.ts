@@ -51,7 +51,7 @@ backup and restore read the passphrase from standard input, as one line of text.
 Environment:
   WARDKEEP_DIR          default for --dir
   DATABASE_URL          PostgreSQL connection URL; without it, the node uses a SQLite file in DIR
-  WARDKEEP_PORTAL_APP   folder of the built portal
+  WARDKEEP_PORTAL_APP   folder of the built guardian's page
   WARDKEEP_ADMIN_APP    folder of the built admin app
 
 Environment of start, from an empty DIR until the setup in the browser is finished:

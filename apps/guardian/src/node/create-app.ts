@@ -6,7 +6,6 @@ import { EventStreamService } from '../modules/events/event-stream.service.js';
 import { FederationService } from '../modules/membership/federation.service.js';
 import { OwnCardService } from '../modules/membership/own-card.service.js';
 import { SealedConditionsModule } from '../modules/monitoring/conditions/conditions.module.js';
-import { GuardianOriginsService } from '../modules/peers/guardian-origins.service.js';
 import { SealedModule, type SealParts } from '../modules/seal/seal.module.js';
 import { RestoringModule } from '../modules/share-files/upload/restore-upload.module.js';
 import type { RestoreUploadService } from '../modules/share-files/upload/restore-upload.service.js';
@@ -48,8 +47,7 @@ export async function createApp(
   const readiness = app.get(DatabaseReadiness);
   app.get(ReadinessService).add('database', () => readiness.check());
   app.get(OpenApiController).attach(app);
-  const guardianOrigins = () => app.get(GuardianOriginsService, { strict: false }).list();
-  await initialise(app, pages, guardianOrigins);
+  await initialise(app, pages);
   const reload = async (): Promise<void> => {
     await app.get(RollbackService, { strict: false }).reload();
     await app.get(FederationService, { strict: false }).refresh();
@@ -65,7 +63,7 @@ export async function createSealedApp(resources: NodeResources, seal: SealParts)
   const imports = [SealedConditionsModule, SealedModule.with(resources, seal)];
   const app = await build({ module: SealedAppModule, imports }, pages, resources);
   app.get(ReadinessService, { strict: false }).add('unsealed', () => false);
-  await initialise(app, pages, () => Promise.resolve([]));
+  await initialise(app, pages);
   return { app, reload: () => Promise.resolve(), endStreams: () => undefined };
 }
 
@@ -77,7 +75,7 @@ export async function createRestoringApp(
   const pages = new WebPages({ admin: new AppFolder(resources.config.adminApp) }, resources.rng);
   const app = await build(RestoringModule.with(resources, uploads), pages, resources);
   app.get(ReadinessService, { strict: false }).add('restored', () => false);
-  await initialise(app, pages, () => Promise.resolve([]));
+  await initialise(app, pages);
   return app;
 }
 
@@ -97,11 +95,7 @@ async function build(module: DynamicModule, pages: WebPages, resources: NodeReso
   });
 }
 
-async function initialise(
-  app: INestApplication,
-  pages: WebPages,
-  guardianOrigins: () => Promise<readonly string[]>,
-): Promise<void> {
+async function initialise(app: INestApplication, pages: WebPages): Promise<void> {
   try {
     await app.init();
     assertRoutesGuarded(app);
@@ -110,5 +104,5 @@ async function initialise(
     await app.close();
     throw error;
   }
-  pages.attach({ rates: app.get(RequestRateService, { strict: false }), guardianOrigins });
+  pages.attach(app.get(RequestRateService, { strict: false }));
 }

@@ -4,7 +4,6 @@ import { ReadinessGuardService } from './readiness-guard.service.js';
 import { GuardianStatesService } from './guardian-states.service.js';
 import { DepartureService } from './departure.service.js';
 import { VersionFloorService } from './version-floor.service.js';
-import { GuardianOriginsService } from './guardian-origins.service.js';
 import { HelloClient } from './hello.client.js';
 import { HttpPeerTransport } from './http-peer.transport.js';
 import { NodeClient } from './node.client.js';
@@ -35,7 +34,7 @@ const EXPORTED = [
 /** Node-to-node transport, authentication and readiness. Global, because several flows call peers. */
 @Global()
 @Module({
-  providers: [{ provide: PeerTransport, useClass: HttpPeerTransport }, ...EXPORTED, GuardianOriginsService],
+  providers: [{ provide: PeerTransport, useClass: HttpPeerTransport }, ...EXPORTED],
   exports: [PeerTransport, ...EXPORTED],
 })
 export class PeersModule {}

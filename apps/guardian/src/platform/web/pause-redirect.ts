@@ -5,8 +5,8 @@ import { contextOf } from '../http/request-context.js';
 export const PAUSE_QUERY = 'pause';
 
 /**
- * Leads from a warning's link to the node's own pause page. The link cannot name that page: a browser that keeps a copy of
- * the portal shows nothing else of this origin, and opens the portal's pause page instead. Browsers keep the fragment.
+ * Leads from a warning's link to the node's own pause page. The link cannot name that page: a browser that keeps an
+ * offline copy shows nothing else of this origin, and opens the pause screen of the guardian's page instead. Browsers keep the fragment.
  */
 export const pauseRedirect: RequestHandler = (request, response, next) => {
   const isLink = request.method === 'GET' && request.path === '/' && Object.hasOwn(request.query, PAUSE_QUERY);

@@ -52,6 +52,13 @@ describe('web apps', () => {
     expect(policy).not.toContain('unsafe-inline');
   });
 
+  it("let the guardian's page reach guardians whom the node does not know, and the admin app only its node", async () => {
+    const policyOf = async (listener: 'public' | 'admin') =>
+      (await get(listener, '/')).headers['content-security-policy'];
+    expect(await policyOf('public')).toContain("connect-src 'self' https: ");
+    expect(await policyOf('admin')).toContain("connect-src 'self';");
+  });
+
   it('serve hashed assets as immutable, except for workers', async () => {
     const script = await get('admin', '/assets/main-AbCdEf12.js', { 'accept-encoding': 'gzip' });
     expect(script.headers).toMatchObject({

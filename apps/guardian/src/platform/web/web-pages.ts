@@ -1,7 +1,7 @@
 import { promisify } from 'node:util';
 import { brotliCompress, constants, gzip } from 'node:zlib';
 import { encodeBase64url, type Rng } from '@wardkeep/crypto/internal';
-import { pagePolicy, type PortalFile } from '@wardkeep/protocol/internal';
+import { ANY_GUARDIAN, pagePolicy, type PortalFile } from '@wardkeep/protocol/internal';
 import type { Request, RequestHandler, Response } from 'express';
 import { contextOf, type ListenerName } from '../http/request-context.js';
 import type { RequestRateService } from '../http/request-rate.service.js';
@@ -37,25 +37,19 @@ const TYPES: Readonly<Record<string, string>> = {
 };
 const COMPRESSIBLE = /^(text|image\/svg|application\/(json|manifest|wasm))/;
 
-/** Services that become available once the application is initialised. */
-type PageServices = {
-  readonly rates: RequestRateService;
-  /** Origins of the other guardians, for the portal. */
-  readonly guardianOrigins: () => Promise<readonly string[]>;
-};
-
-/** Serves the portal on the public listener and the admin app on the admin listener. */
+/** Serves the guardian's page on the public listener and the admin app on the admin listener. */
 export class WebPages {
   readonly #compressed = new Map<string, Promise<Buffer>>();
-  #services: PageServices | undefined;
+  #rates: RequestRateService | undefined;
 
   constructor(
     private readonly folders: Partial<Readonly<Record<ListenerName, AppFolder>>>,
     private readonly rng: Rng,
   ) {}
 
-  attach(services: PageServices): void {
-    this.#services = services;
+  /** Starts serving, once the application is initialised. */
+  attach(rates: RequestRateService): void {
+    this.#rates = rates;
   }
 
   /** The middleware. Requests for anything but an app's file pass on to the routes. */
@@ -70,14 +64,15 @@ export class WebPages {
   async #serve(request: Request, response: Response): Promise<boolean> {
     const { listener } = contextOf(request);
     const folder = this.folders[listener];
-    const services = this.#services;
-    if (folder === undefined || services === undefined) return false;
+    const rates = this.#rates;
+    if (folder === undefined || rates === undefined) return false;
     if (request.method !== 'GET' && request.method !== 'HEAD') return false;
     const file = (await folder.files())?.get(request.path === '/' ? 'index.html' : request.path.slice(1));
     if (file === undefined) return false;
-    services.rates.take('page', request);
+    rates.take('page', request);
     const nonce = encodeBase64url(this.rng.bytes(16));
-    const origins = listener === 'public' ? await services.guardianOrigins() : [];
+    // Keys stored under this address may need guardians whom this node does not know, above all once it has left.
+    const origins = listener === 'public' ? ANY_GUARDIAN : [];
     response.set({
       'Content-Security-Policy': pagePolicy({ nonce, origins }),
       'Content-Type': TYPES[file.path.slice(file.path.lastIndexOf('.') + 1)] ?? 'application/octet-stream',
