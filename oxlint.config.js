@@ -92,7 +92,7 @@ export default {
     },
     { files: ['**/*.cjs'], globals: globals('module') },
     {
-      files: ['apps/portal/public/worker*.js'],
+      files: ['apps/portal/**/public/*worker*.js'],
       globals: globals('Headers', 'Response', 'caches', 'clients', 'crypto', 'navigator', 'self'),
     },
     {

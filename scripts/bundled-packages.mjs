@@ -6,7 +6,7 @@ import { STAMPS } from './stamp.mjs';
  * @param {string} app the folder of a program or web app, such as `apps/cli`
  * @returns {string} the file in which its bundler lists the modules that it included: one path a line, from the top of the checkout
  */
-export const moduleListOf = (app) => join(STAMPS, `modules-${app.replace('/', '-')}`);
+export const moduleListOf = (app) => join(STAMPS, `modules-${app.replaceAll('/', '-')}`);
 
 /**
  * @param {string} modules one path a line, from the top of the checkout

@@ -10,6 +10,8 @@ const SHARED = 'libs/ui';
 const APPS = ['apps/admin', 'apps/portal'];
 /** The page of an app that works from a disk; not every app has one. */
 const SINGLE = 'emergency';
+/** The page that nodes serve in place of the portal. Its modules are listed apart, so that a test can check them. */
+const GUARDIAN_PAGE = 'guardian-page';
 
 const isHere = (folder) => existsSync(join(ROOT, folder, 'tsconfig.json'));
 
@@ -31,6 +33,7 @@ function inputs(app) {
     `${app}/vite-site.js`,
     `${app}/${SINGLE}/vite.config.js`,
     `${app}/${SINGLE}/index.html`,
+    ...['vite.config.js', 'index.html', 'public'].map((name) => `${app}/${GUARDIAN_PAGE}/${name}`),
     `${SHARED}/vite.js`,
     `${SHARED}/vite-chunks.js`,
     '.browserslistrc',
@@ -47,14 +50,17 @@ export async function ensurePages() {
   for (const app of APPS.filter(isHere)) {
     const stamp = join(STAMPS, `page-${app.replace('/', '-')}`);
     const wanted = fingerprintContent(ROOT, inputs(app));
-    const folders = [app, `${app}/${SINGLE}`].filter((folder) => existsSync(join(ROOT, folder, 'vite.config.js')));
+    const folders = [app, `${app}/${SINGLE}`, `${app}/${GUARDIAN_PAGE}`].filter((folder) =>
+      existsSync(join(ROOT, folder, 'vite.config.js')),
+    );
     if (readStamp(stamp) === wanted && folders.every((folder) => existsSync(join(ROOT, folder, 'dist/index.html'))))
       continue;
     // An interrupted build must not pass for the earlier one.
     writeStamp(stamp, '');
-    const list = moduleListOf(app);
-    writeStamp(list, '');
+    writeStamp(moduleListOf(app), '');
     for (const folder of folders) {
+      const list = moduleListOf(folder.endsWith(GUARDIAN_PAGE) ? folder : app);
+      if (folder.endsWith(GUARDIAN_PAGE)) writeStamp(list, '');
       const options = { cwd: join(ROOT, folder), stdio: TO_STDERR, env: { ...env, BUNDLED_MODULES_FILE: list } };
       await step(`building ${folder}`, () => run(process.execPath, args, options));
     }

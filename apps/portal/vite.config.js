@@ -6,8 +6,8 @@ const groups = [
   { name: 'optional-strength', test: /@zxcvbn-ts/ },
   // The Spanish for the English texts of the initial chunk.
   { name: 'start-es', test: /messages[\\/]((errors|forms|progress)\.)?es\.json$/ },
-  // What an invite needs while she types her name, and what the link in a warning shows first.
-  { name: 'links', test: /(pause-page|flow-choice|join-step|welcome-checks|before-first-key)\.tsx$/ },
+  // What an invite needs while she types her name.
+  { name: 'links', test: /(flow-choice|join-step|welcome-checks|before-first-key)\.tsx$/ },
 ];
 
 export default mergeConfig(appConfig({ port: 5175, groups }), { plugins: [staticSite()] });

@@ -6,7 +6,7 @@ import { bundledPackages } from '../bundled-packages.mjs';
 /** Its name in the archive and in the Debian package. */
 export const SBOM_FILE = 'sbom.cdx.json';
 
-const APPS = ['apps/admin', 'apps/cli', 'apps/guardian', 'apps/portal'];
+const APPS = ['apps/admin', 'apps/cli', 'apps/guardian', 'apps/portal', 'apps/portal/guardian-page'];
 
 function describePackage(path, locked) {
   if (locked === undefined) throw new Error(`${path} is bundled, but not in the lock file`);

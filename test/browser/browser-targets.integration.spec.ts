@@ -124,6 +124,7 @@ describe('in the oldest supported browsers', () => {
   it.each<[string, () => string | Promise<string>]>([
     ['the portal', () => read('apps/portal/dist', /\.js$/)],
     ['the admin app', () => read('apps/admin/dist', /\.js$/)],
+    ["the guardian's page", () => read('apps/portal/guardian-page/dist', /\.js$/)],
     ['the emergency page', () => read('apps/portal/emergency/dist', /\.html$/)],
     ['the client library', bundleClient],
   ])('%s and its dependencies need no missing API, and no lookbehind', async (_, load) => {

@@ -108,14 +108,9 @@ it('pauses from a link that a messenger has re-encoded', async () => {
   await expectText(page, 'The claim is paused');
 });
 
-it('pauses in a browser that keeps an offline copy of the portal', async () => {
-  const { link } = await falseClaim();
+it("pauses on the guardian's page, which an offline copy shows in place of the node's own", async () => {
+  const link = (await falseClaim()).link.replace('?pause', '');
   const owner = await Person.with(browser);
-  const start = await owner.open(federation.home);
-  await start.getByText('About this page').click();
-  await start.getByRole('button', { name: 'Keep an offline copy' }).click();
-  await expectText(start, 'Your offline copy has this checksum');
-  await start.evaluate(async () => void (await navigator.serviceWorker.ready));
   const page = await owner.open(link);
   await pauseButton(page).click();
   await expectText(page, 'The claim is paused');
@@ -138,7 +133,7 @@ it('lets operators pause in the admin app, and pause and dismiss on the command 
   expect(await objectionsOn(1, claimId)).toMatchObject([{ isDismissed: true }, { isDismissed: true }]);
 });
 
-it('pauses with the same link after a fire, on nodes without a portal', async () => {
+it('pauses with the same link after a fire, on nodes that serve no page', async () => {
   const { link, claimId } = await falseClaim();
   const { env } = process;
   process.env = { ...env, WARDKEEP_TEST_PORTAL: federation.world.path('no-portal') };

@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { describe, expect, it } from '@jest/globals';
 import { NONCE_MARK, pageAsBuilt, portalDigest, type PortalResponse } from '@wardkeep/protocol/internal';
+import { moduleListOf } from '#scripts/bundled-packages.mjs';
 import { ROOT } from '#scripts/processes.mjs';
 import { listFiles } from '#scripts/stamp.mjs';
 import { readPortal } from '../../apps/cli/src/portal/portal-folder.js';
@@ -80,7 +81,7 @@ describe("the app's folder", () => {
   });
 });
 
-describe.each(APPS)('when apps/%s is built', (app) => {
+describe.each([...APPS, 'portal/guardian-page'])('when apps/%s is built', (app) => {
   const folder = join(ROOT, 'apps', app, 'dist');
 
   it('has the styles of every Mantine component that it uses', () => {
@@ -121,7 +122,32 @@ describe.each(APPS)('when apps/%s is built', (app) => {
   });
 });
 
-describe.each([...APPS, 'portal/emergency'])('when apps/%s is built again', (app) => {
+describe("the guardian's page", () => {
+  const FIELD =
+    /\W<(?:\w*Input|\w*Field|input|[tT]extarea|Autocomplete|FileButton|Qr(?:Reader|Scanner))\b|contentEditable/;
+  /** The bundled sources of our own that render a field. */
+  const withFields = (app: string): string[] =>
+    [...new Set(readFileSync(moduleListOf(app), 'utf8').match(/^(apps|libs)\/(?!.*node_modules).*\.tsx$/gm))]
+      .filter((path) => FIELD.test(readFileSync(join(ROOT, path), 'utf8')))
+      .toSorted();
+
+  it('bundles no screen that takes a seed, memorable information, a phrase or a passphrase', () => {
+    expect(withFields('apps/portal')).toContain('apps/portal/src/shell/secret-input.tsx');
+    expect(withFields('apps/portal/guardian-page')).toEqual([
+      // The link from a warning.
+      'apps/portal/src/backups/notices/veto-from-warning.tsx',
+      // Read-only.
+      'libs/ui/src/components/copy-text.tsx',
+    ]);
+  });
+
+  it('lacks the mark of the app, so that it cannot become a home', () => {
+    const page = readFileSync(join(ROOT, 'apps/portal/guardian-page/dist/index.html'), 'utf8');
+    expect(page).not.toContain('application-name');
+  });
+});
+
+describe.each([...APPS, 'portal/emergency', 'portal/guardian-page'])('when apps/%s is built again', (app) => {
   it('produces the same digest (reproducible build)', async () => {
     const source = join(ROOT, 'apps', app);
     const again = await mkdtemp(join(tmpdir(), 'wardkeep-build-'));

@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser } from 'playwright-core';
 import { ROOT } from '#scripts/processes.mjs';
 import { launchChromium } from '../browser/harness/chromium.js';
+import { plantState } from '../browser/harness/leave-steps.js';
 import { serveFolder, type ServedFolder } from '../browser/harness/serve-folder.js';
 import { frozenExport, OWNERS, readFixture } from './early-format/fixture.js';
 
@@ -19,25 +20,6 @@ afterAll(async () => {
   await browser.close();
   await portal.close();
 });
-
-/** Runs in the page: stores a state as the early portal did. */
-async function storeState(text: string): Promise<void> {
-  const key = await crypto.subtle.generateKey({ name: 'AES-GCM', length: 256 }, false, ['encrypt', 'decrypt']);
-  const nonce = crypto.getRandomValues(new Uint8Array(12));
-  const algorithm = {
-    name: 'AES-GCM',
-    iv: nonce,
-    additionalData: new TextEncoder().encode('wardkeep/1/browser-state'),
-  };
-  const ciphertext = await crypto.subtle.encrypt(algorithm, key, new TextEncoder().encode(text));
-  const opening = indexedDB.open('wardkeep', 1);
-  opening.onupgradeneeded = () => opening.result.createObjectStore('device');
-  await new Promise((resolve) => (opening.onsuccess = resolve));
-  const transaction = opening.result.transaction('device', 'readwrite');
-  transaction.objectStore('device').put(key, 'key');
-  transaction.objectStore('device').put({ version: 1, nonce, ciphertext }, 'state');
-  await new Promise((resolve) => (transaction.oncomplete = resolve));
-}
 
 describe('the early format in a browser', () => {
   it('opens on the offline emergency page, even for a name that is no longer accepted', async () => {
@@ -62,7 +44,7 @@ describe('the early format in a browser', () => {
   it('is reported by the portal when it is found in browser storage', async () => {
     const page = await browser.newPage();
     await page.goto(portal.url);
-    await page.evaluate(storeState, readFixture('device-state.json.gz').toString());
+    await plantState(page, readFixture('device-state.json.gz').toString());
     await page.reload();
     await expect(page.getByText('This was saved by an early version of Wardkeep')).toBeVisible();
   }, 60_000);

@@ -8,9 +8,9 @@ const COST = /iterations:([\w$]+)\.passes,parallelism:\1\.parallelism,memorySize
 /** The cost of `argon2-light.mjs`. */
 const LIGHT_COST = 'iterations:1,parallelism:1,memorySize:8';
 
-/** Copies the built portal and lowers the cost of its Argon2id. Only that script and its digests change. */
-export function copyLightPortal(folder) {
-  cpSync(join(ROOT, 'apps/portal/dist'), folder, { recursive: true });
+/** Copies a built page and lowers the cost of its Argon2id. Only that script and its digests change. */
+export function copyLightPortal(folder, built = 'apps/portal/dist') {
+  cpSync(join(ROOT, built), folder, { recursive: true });
   const scripts = readdirSync(join(folder, 'assets'))
     .map((name) => join(folder, 'assets', name))
     .filter((path) => COST.test(readFileSync(path, 'utf8')));

@@ -46,6 +46,9 @@ const SET_UPS = {
     const app = join(scratch, 'light-portal');
     copyLightPortal(app);
     process.env['WARDKEEP_TEST_APP'] = app;
+    const page = join(scratch, 'light-guardian-page');
+    copyLightPortal(page, 'apps/portal/guardian-page/dist');
+    process.env['WARDKEEP_TEST_PORTAL'] = page;
     preload(urlOf('support/argon2-light.mjs'));
   },
 };

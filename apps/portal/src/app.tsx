@@ -23,14 +23,13 @@ const ChangePage = lazy(() => import('./backups/change-page.js'));
 const NamePage = lazy(() => import('./backups/name-page.js'));
 const DeletePage = lazy(() => import('./backups/delete-page.js'));
 const WarningsPage = lazy(() => import('./backups/warnings-page.js'));
-const YearlyMailPage = lazy(() => import('./backups/yearly-mail-page.js'));
 const InheritancePage = lazy(() => import('./inheritance/plan/inheritance-page.js'));
 const AddItemPage = lazy(() => import('./inheritance/plan/add-item-page.js'));
 const TestPhrasePage = lazy(() => import('./inheritance/plan/test-phrase-page.js'));
 const FamilyPage = lazy(() => import('./inheritance/plan/family-page.js'));
 const LettersPage = lazy(() => import('./inheritance/plan/letters-page.js'));
 const ReviewPage = lazy(() => import('./inheritance/plan/review-page.js'));
-const PausePage = lazy(() => import('./links/pause-page.js'));
+const FormerHomePage = lazy(() => import('./leaving/former-home-page.js'));
 const MovePage = lazy(() => import('./backups/move-page.js'));
 const ShowPage = lazy(() => import('./transfer/show-page.js'));
 const ScanPage = lazy(() => import('./transfer/scan-page.js'));
@@ -71,7 +70,6 @@ export function App(): React.JSX.Element {
       <Suspense fallback={<Waiting />}>
         <Routes>
           <Route path="/" element={<StartPage />} />
-          <Route path="/pause/:token" element={<PausePage />} />
           <Route element={<CheckFirst />}>
             {/* An invite's first screen is part of the first load. */}
             <Route path="/open" element={<OpenPage />} />
@@ -102,13 +100,13 @@ export function App(): React.JSX.Element {
               <Route path="/move" element={<MovePage />} />
               <Route path="/move/show" element={<ShowPage />} />
               <Route path="/move/scan" element={<ScanPage />} />
+              <Route path="/leave/:federationId" element={<FormerHomePage />} />
               <Route path="/recover" element={<RecoverPage />} />
               <Route path="/claims/:claimId" element={<ClaimPage />} />
               <Route path="/claims/:claimId/correct" element={<CorrectPage />} />
               <Route path="/heirs/*" element={<HeirsPages />} />
             </Route>
           </Route>
-          <Route path="/yearly-mail/:token" element={<YearlyMailPage />} />
           <Route path="*" element={<Navigate replace to="/" />} />
         </Routes>
       </Suspense>

@@ -8,6 +8,7 @@ export * from './heirs-steps.js';
 export { findJargon } from './jargon.js';
 export { Journey } from './journey.js';
 export * from './keyboard.js';
+export * from './leave-steps.js';
 export * from './life-event-steps.js';
 export { EXECUTOR_PHRASE, ownerWithHeirs } from './owner-with-heirs.js';
 export * from './paper-steps.js';

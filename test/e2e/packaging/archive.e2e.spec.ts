@@ -96,6 +96,7 @@ describe('the files beside the archive', () => {
   it.each([
     ['apps/admin', 'react-dom'],
     ['apps/portal', 'hash-wasm'],
+    ['apps/portal/guardian-page', 'react-dom'],
   ])('list for %s its package %s, and no build tool', async (app, name) => {
     expect(await listedFor(app)).toContain(await packageAt(`node_modules/${name}`));
     expect(await listedFor(app)).not.toContain(await packageAt('node_modules/vite'));
@@ -158,13 +159,18 @@ describe('when npm installs the archive into an empty prefix', () => {
     ).toBe(sha256);
   });
 
-  it('serves the portal with the same digest that the node reports', async () => {
+  it("serves the app from the command, and only the guardian's page from the node", async () => {
     const portal = await background(installed('bin/wardkeep'), ['portal', 'serve', '--port', '0', '--json']);
     try {
-      const said = (await (
-        await fetch(`http://127.0.0.1:${String(node?.json.ports.public)}/v1/portal`)
-      ).json()) as object;
-      expect(said).toMatchObject({ digest: portal.json.digest });
+      const said = (await (await fetch(`http://127.0.0.1:${String(node?.json.ports.public)}/v1/portal`)).json()) as {
+        digest: string;
+        files: { path: string }[];
+      };
+      expect(said.files.map(({ path }) => path)).toEqual(
+        expect.arrayContaining(['index.html', 'worker.js', 'worker-2.js']),
+      );
+      expect(portal.json.digest).toMatch(/^[\da-f]{64}$/);
+      expect(said.digest).not.toBe(portal.json.digest);
     } finally {
       await portal.stop();
     }

@@ -237,7 +237,7 @@ describeWithDebian('the Debian package', () => {
       await run(`
         dpkg-deb --raw-extract wardkeep.deb next
         sed -i 's/^Version: .*/&+1/' next/DEBIAN/control
-        sed -i 's/<head>/&<!-- next -->/' next/usr/lib/wardkeep/apps/portal/dist/index.html
+        sed -i 's/<head>/&<!-- next -->/' next/usr/lib/wardkeep/apps/portal/guardian-page/dist/index.html
         dpkg-deb -Znone --build next next.deb
         dpkg --install next.deb`);
       expect(await getOnceUp('https://guardian.example')).toContain('<!-- next -->');

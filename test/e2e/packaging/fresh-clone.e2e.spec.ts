@@ -85,6 +85,7 @@ describe('when the demo is the first command in a fresh clone', () => {
       'building apps/admin',
       'building apps/portal',
       'building apps/portal/emergency',
+      'building apps/portal/guardian-page',
       'packing',
       ...(findDebObstacle() === null ? ['packing for Debian'] : []),
       expect.stringMatching(/^Debian package: /),

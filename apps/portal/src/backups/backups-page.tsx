@@ -4,6 +4,7 @@ import { EmptyState, errorCode, Icon, Page, SectionCard } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { useOverview } from '../device/use-overview.js';
+import FormerHomeTasks from '../leaving/former-home-tasks.js';
 import { PushNotices } from '../offline-copy/push-notices.js';
 import { Problem } from '../shell/problem.js';
 import { Waiting } from '../shell/waiting.js';
@@ -62,6 +63,7 @@ function Backups({ overview }: { readonly overview: DeviceOverview }): React.JSX
   return (
     <Page title={t('backups.title')}>
       <Ranked notices={notices} />
+      <FormerHomeTasks overview={overview} />
       {withBackups.map((federation) => (
         <FederationBackups key={federation.federationId} federation={federation} overview={overview} />
       ))}

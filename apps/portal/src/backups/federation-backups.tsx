@@ -1,6 +1,6 @@
-import { ActionIcon, Button, Stack, Text } from '@mantine/core';
+import { Button, Stack, Text } from '@mantine/core';
 import { useMutation, useQuery } from '@tanstack/react-query';
-import { Icon, type IconName } from '@wardkeep/ui';
+import { Icon } from '@wardkeep/ui';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
@@ -9,8 +9,9 @@ import { CheckIns } from './check-ins.js';
 import { useDeathReport } from './list/death-report.js';
 import { ItemDetails } from './list/item-details.js';
 import { ItemRow } from './list/item-row.js';
-import { findMostUrgent, type ListStatus, statusOf } from './list/item-state.js';
+import { findMostUrgent } from './list/item-state.js';
 import { NextStepSection } from './list/next-step.js';
+import { StatusLine } from './list/status-line.js';
 import { type Listed, useNextStep } from './list/use-next-step.js';
 import { findingsOf, itemsOf } from './notices/findings.js';
 import { useCheckUp } from './use-check-up.js';
@@ -18,43 +19,6 @@ import './list/list.css';
 
 /** How long a fetched federation config stays fresh. */
 const REFRESH_MS = 10 * 60_000;
-
-const ICONS: Readonly<Record<ListStatus['kind'], IconName>> = Object.freeze({
-  attention: 'warning',
-  unchecked: 'clock',
-  deleted: 'info',
-  partly: 'info',
-  held: 'check',
-});
-
-/** Calls nothing protected beside an alarm. */
-function StatusLine({ federation, items, isAlarmed }: Listed & { readonly isAlarmed: boolean }): React.JSX.Element {
-  const { t } = useTranslation('later');
-  const { checkUp } = useCheckUp(federation.federationId);
-  const status = statusOf(items, !checkUp.isError && checkUp.data?.isHeard === true);
-  const kind = isAlarmed && status.kind === 'held' ? 'partly' : status.kind;
-  const { name, size } = federation;
-  return (
-    <div className="portal-status" data-status={checkUp.isPending ? 'pending' : kind}>
-      <Icon name={ICONS[kind]} size={26} />
-      <Text role="status" flex={1}>
-        {checkUp.isPending
-          ? t('start.checking', { name })
-          : t(`list.status.${kind}`, { ...status, all: size.guardians })}
-      </Text>
-      <ActionIcon
-        variant="default"
-        size={44}
-        aria-label={t('backups.checkUp')}
-        title={t('backups.checkUp')}
-        loading={checkUp.isFetching}
-        onClick={() => void checkUp.refetch()}
-      >
-        <Icon name="refresh" />
-      </ActionIcon>
-    </div>
-  );
-}
 
 /** The backups with one set of guardians: a status line, the next step, and a row for each item. */
 export function FederationBackups({ federation, overview }: Omit<Listed, 'items'>): React.JSX.Element {

@@ -26,7 +26,8 @@ async function askGuardians(
   federationId: FederationView['federationId'],
 ): Promise<CheckUpResult> {
   const found = await portalClient().checkUp(federationId);
-  renewPushAfterCheckUp(queries, found.moved !== null);
+  // The guardian's page leaves an old copy's subscription as it is, and has no worker for a new one.
+  if (import.meta.env.MODE !== 'guardian-page') renewPushAfterCheckUp(queries, found.moved !== null);
   return found;
 }
 

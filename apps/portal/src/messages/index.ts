@@ -11,6 +11,6 @@ export const es = mergeMessages(import.meta.glob<MessageFile>(['./es.json', './{
 
 /** Loaded with the first screen after the start page. */
 export const later = {
-  en: mergeMessages(import.meta.glob<MessageFile>('./{backups,paper,plan,protect,recovery,secret}.en.json')),
-  es: mergeMessages(import.meta.glob<MessageFile>('./{backups,paper,plan,protect,recovery,secret}.es.json')),
+  en: mergeMessages(import.meta.glob<MessageFile>('./{backups,leave,paper,plan,protect,recovery,secret}.en.json')),
+  es: mergeMessages(import.meta.glob<MessageFile>('./{backups,leave,paper,plan,protect,recovery,secret}.es.json')),
 };

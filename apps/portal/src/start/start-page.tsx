@@ -12,6 +12,7 @@ import { routeOf } from './task-route.js';
 // Loaded only for a device that needs them, to keep a new visitor's first load small.
 const DeviceAlerts = lazy(() => import('./device-alerts.js'));
 const PendingActs = lazy(async () => ({ default: (await import('../backups/notices/pending-acts.js')).PendingActs }));
+const FormerHomeTasks = lazy(() => import('../leaving/former-home-tasks.js'));
 const RecoveryLink = lazy(() => import('./recovery-link.js'));
 const StorageWarning = lazy(async () => ({ default: (await import('../shell/storage-warning.js')).StorageWarning }));
 
@@ -69,6 +70,11 @@ export function StartPage(): React.JSX.Element {
           <DeviceAlerts overview={overview.data} />
         </Boundary>
       )}
+      {overview.data?.federations.some(({ formerHomes }) => formerHomes !== undefined) === true ? (
+        <Boundary>
+          <FormerHomeTasks overview={overview.data} />
+        </Boundary>
+      ) : null}
       {hasHadPending ? (
         <Boundary>
           <PendingActs />

@@ -31,6 +31,20 @@ interface Pending {
 
 const pendingId = ({ backupId, backupVersion }: Pending): string => `${backupId}/${String(backupVersion)}`;
 
+/** The names that this browser keeps outside the device state, as `exportFederation` takes them. */
+export function keptIdentities(
+  backups: readonly Pending[],
+  enrolments: readonly Pending[],
+): Record<string, IdentityInput> {
+  const ids = [...backups.map(({ backupId }) => backupId), ...enrolments.map(pendingId)];
+  const names: Record<string, IdentityInput> = {};
+  for (const id of ids) {
+    const name = findEnrolledIdentity(id);
+    if (name !== null) names[id] = name;
+  }
+  return names;
+}
+
 /** For an enrolment that is stored without its name. Without a pending identity it may have another name, so the old one goes. */
 export function settlePendingIdentity(enrolment: Pending, outcome: 'finished' | 'dropped'): void {
   const identity = findEnrolledIdentity(pendingId(enrolment));

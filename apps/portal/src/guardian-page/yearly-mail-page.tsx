@@ -17,7 +17,7 @@ async function turnOff(token: string): Promise<Result> {
 
 /** Turns off the yearly email, in any browser. It takes a tap, because mail scanners open links. */
 export default function YearlyMailPage(): React.JSX.Element {
-  const { t } = useTranslation('later');
+  const { t } = useTranslation('guardianPage');
   const { token = '' } = useParams();
   const [state, setState] = useState<Result | 'asking' | 'sending'>('asking');
   const send = (): void => {

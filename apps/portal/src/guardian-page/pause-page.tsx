@@ -14,17 +14,17 @@ async function send(path: string, token: string): Promise<PauseResponse> {
 }
 
 function PauseForm({ token }: { readonly token: string }): React.JSX.Element {
-  const { t } = useTranslation('later');
+  const { t } = useTranslation('guardianPage');
   const format = useFormat();
   const status = useQuery({ queryKey: ['pause', token], queryFn: () => send(PAUSE_STATUS_PATH, token) });
   const pause = useMutation({ mutationFn: () => send(PAUSE_PATH, token) });
   if (!status.isFetched) return <Waiting />;
   const { page, until = null } = pause.data ?? status.data ?? {};
-  const button = page === undefined ? t('pause.title') : page.button;
+  const button = page === undefined ? t('pauseLink.title') : page.button;
   return (
-    <Page title={page?.title ?? t('pause.title')}>
+    <Page title={page?.title ?? t('pauseLink.title')}>
       <Text role="status">{page?.text.replace('{date}', until === null ? '' : format.time(until))}</Text>
-      {page === undefined || pause.isError ? <Alert color="red">{t('pause.failed')}</Alert> : null}
+      {page === undefined || pause.isError ? <Alert color="red">{t('pauseLink.failed')}</Alert> : null}
       {button === null ? null : (
         <Button size="lg" loading={pause.isPending} onClick={() => pause.mutate()}>
           {button}
@@ -40,7 +40,7 @@ function PauseForm({ token }: { readonly token: string }): React.JSX.Element {
   );
 }
 
-/** The page behind a warning's link, for a browser that keeps the portal and so never shows the node's own page. */
+/** The page behind a warning's link, for a browser that keeps an offline copy and so never shows the node's own page. */
 export default function PausePage(): React.JSX.Element {
   const { token = '' } = useParams();
   return <PauseForm key={token} token={token} />;

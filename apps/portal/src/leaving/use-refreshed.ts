@@ -1,0 +1,19 @@
+import { useQueries } from '@tanstack/react-query';
+import type { FederationView } from '@wardkeep/client/browser';
+import { portalClient } from '../device/client.js';
+
+/**
+ * Asks the guardians for the current home and addresses. The client stores them, which updates the overview. If too few respond,
+ * the stored ones stand.
+ *
+ * @returns whether the first attempt is still running
+ */
+export function useRefreshed(federations: readonly Pick<FederationView, 'federationId'>[]): boolean {
+  return useQueries({
+    queries: federations.map(({ federationId }) => ({
+      queryKey: ['refresh', federationId],
+      queryFn: ({ signal }: { signal: AbortSignal }) => portalClient().refreshFederation(federationId, { signal }),
+      staleTime: 60_000,
+    })),
+  }).some(({ isFetched }) => !isFetched);
+}
