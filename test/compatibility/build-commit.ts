@@ -1,6 +1,7 @@
-// Builds the guardian and the CLI of a commit from git history, without the web apps.
+// Builds the guardian and the CLI of a commit from git history, and its portal for a test that needs it.
 import { execFile, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { dirname, join, relative } from 'node:path';
 import { promisify } from 'node:util';
 import { COMPILER_GC, ROOT } from '#scripts/processes.mjs';
@@ -90,6 +91,25 @@ export async function buildCommit(commit: string): Promise<string> {
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
+}
+
+/** @returns The folder of a commit's built portal. */
+export async function buildPortalOf(commit: string): Promise<string> {
+  const source = join(await buildCommit(commit), 'apps/portal');
+  const target = join(source, 'dist');
+  if (existsSync(target)) return target;
+  const manifest = createRequire(join(source, 'package.json')).resolve('vite/package.json');
+  const vite = [
+    process.execPath,
+    join(dirname(manifest), 'bin/vite.js'),
+    'build',
+    '--outDir',
+    'partial',
+    '--emptyOutDir',
+  ];
+  await run(source, 'env', 'NODE_ENV=production', ...vite);
+  renameSync(join(source, 'partial'), target);
+  return target;
 }
 
 /** Links the commit's own workspaces, and the packages that npm nests in them. All others resolve upwards. */

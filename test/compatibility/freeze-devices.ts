@@ -11,7 +11,7 @@ const STATEMENTS = '/v1/statements';
 
 /** Leaves each device in the CLI's and in the portal's storage. */
 export async function interruptDevices(stage: Stage, invite: string): Promise<Record<DeviceName, FrozenDevice>> {
-  const { cli, browser, nodes, devices, save } = stage;
+  const { cli, browser, devices, save } = stage;
   const frozen = {
     recovered: await loseDevice(stage, invite, 'recovered', 'Almeida'),
     'taken-over': await loseDevice(stage, invite, 'taken-over', 'Brandt'),
@@ -30,7 +30,7 @@ export async function interruptDevices(stage: Stage, invite: string): Promise<Re
   strictEqual(taking.ownership?.status, 'unchanged', JSON.stringify(taking));
 
   for (const name of Object.keys(frozen)) {
-    const user = await PortalUser.open(browser, nodes[0]?.url ?? '');
+    const user = await PortalUser.open(browser, stage.home);
     await user.goOffline();
     await user.importState(readFileSync(join(devices, name, 'state.json')));
     save(`browser/${name}.json`, await user.close());

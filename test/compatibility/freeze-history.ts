@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { approveOn } from '../e2e/support/claims/people.js';
-import { collectCards, holdCeremony } from '../e2e/harness/ceremony.js';
+import { agreeOnHome, collectCards, holdCeremony } from '../e2e/harness/ceremony.js';
 import type { GuardianNode } from '../e2e/harness/guardian-node.js';
 import { acceptAll, agreeAll, reshareViewOn, untilStage } from '../e2e/harness/reshares.js';
 import { waitFor } from '../e2e/harness/wait.js';
@@ -45,6 +45,7 @@ export async function makeHistory(stage: Stage): Promise<Omit<ReleaseSet, 'froze
   const [first] = nodes as [GuardianNode];
   // A trial federation allows waiting periods of seconds.
   await holdCeremony(nodes.slice(0, -1), { policies: { trial: true, openEnrolment: false } });
+  await agreeOnHome(nodes.slice(0, -1), stage.home);
   await first.post('/admin/v1/operators', { ...OPERATOR, role: 'admin' });
   const invitation = { label: 'for the village', uses: 30, expiresInSeconds: 30 * 86_400 };
   const invite = String((await first.post('/admin/v1/invites', invitation)).code);
@@ -53,7 +54,7 @@ export async function makeHistory(stage: Stage): Promise<Omit<ReleaseSet, 'froze
   await enrolAndRenew(stage, invite);
   await enrolWill(stage, invite);
   await protectWallets(stage, invite);
-  const owner = await PortalUser.open(browser, first.url);
+  const owner = await PortalUser.open(browser, stage.home);
   const { kit, sheets } = await owner.enrol(invite, PORTAL, KIT_NOTE);
   save('kit.html', kit);
   save('kit-sheets.html', sheets);
@@ -73,7 +74,7 @@ export async function makeHistory(stage: Stage): Promise<Omit<ReleaseSet, 'froze
   const records = await leaveRecords(stage, invite);
   const answers = await leaveAnswers(stage, invite);
 
-  const claimant = await PortalUser.open(browser, first.url);
+  const claimant = await PortalUser.open(browser, stage.home);
   const claimId = await claimant.claim(invite, PORTAL.identity);
   save('browser/claimant.json', await claimant.close());
   await approveOn([first], { claimId }, PORTAL.identity);
@@ -89,7 +90,7 @@ export async function makeHistory(stage: Stage): Promise<Omit<ReleaseSet, 'froze
     devices,
     records,
     answers,
-    portal: { identity, memorable, secrets: { Note: base64(note) }, claimId, kitNote: KIT_NOTE },
+    portal: { identity, memorable, secrets: { Note: base64(note) }, claimId, kitNote: KIT_NOTE, home: stage.home },
   };
 }
 
@@ -109,7 +110,7 @@ async function enrolAndRenew(stage: Stage, invite: string): Promise<void> {
 }
 
 async function enrolWill(stage: Stage, invite: string): Promise<void> {
-  const { cli, browser, nodes, devices, save } = stage;
+  const { cli, browser, devices, save } = stage;
   const state = stateOf(stage, 'testator');
   const heirs = { unlock: 'phrase', executors: [{ ...WILL.executor, contact: '+46 90 555' }], waiting: '1 second' };
   const plan = ['--policy-file', cli.file({ heirs }), '--phrase-file', cli.file(WILL.memorable)];
@@ -123,7 +124,7 @@ async function enrolWill(stage: Stage, invite: string): Promise<void> {
     ...plan,
     ...cli.secretOptions(WILL.secrets),
   );
-  const testator = await PortalUser.open(browser, nodes[0]?.url ?? '');
+  const testator = await PortalUser.open(browser, stage.home);
   await testator.importState(readFileSync(join(devices, 'testator/state.json')));
   save('letter.html', await testator.saveLetters(String(backupId)));
   await testator.close();

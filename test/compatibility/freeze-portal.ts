@@ -6,7 +6,7 @@ import { continueToKit, enrolNote, openClaim } from '../browser/harness/portal-s
 import { dumpIndexedDb, plantStorageKey } from './indexed-db.js';
 import type { Identity } from './release-set.js';
 
-/** One person's browser, with the portal of one guardian open. */
+/** One person's browser, with the app open at its home. */
 export class PortalUser {
   readonly #key = [...randomBytes(32)];
 
@@ -19,7 +19,7 @@ export class PortalUser {
   static async open(browser: Browser, url: string): Promise<PortalUser> {
     const page = await browser.newPage({ locale: 'en-GB' });
     page.setDefaultTimeout(120_000);
-    await page.goto(url);
+    await page.goto(`${url}/`);
     const user = new PortalUser(page, url);
     await plantStorageKey(page, user.#key);
     return user;

@@ -13,7 +13,7 @@ import { addRemote, type CopyStage, saveCopies, startCopies } from './freeze-cop
 import { makeHistory } from './freeze-history.js';
 import { ChannelServers } from './channel-servers.js';
 import { freezeReshare } from './freeze-reshare.js';
-import { addNode, CHANNEL_PORTS, saveFile, saveFolder } from './freeze-stage.js';
+import { addNode, CHANNEL_PORTS, HOME_PORT, saveFile, saveFolder } from './freeze-stage.js';
 import { Cli, guardianOf, postgresProgram } from './programs.js';
 import {
   digestOf,
@@ -79,7 +79,7 @@ async function saveGuardian(world: World, stage: CopyStage, at: number, out: str
   return { index, name: node.name, url: node.url, ...plan, unsealSecrets, storage };
 }
 
-async function freezeHistory(world: World, checkout: string, out: string): Promise<ReleaseSet> {
+async function freezeHistory(world: World, checkout: string, out: string, home: string): Promise<ReleaseSet> {
   const save = (path: string, content: string | Buffer): void => saveFile(out, path, content);
   const devices = world.path('devices');
   const stage = { checkout, save, webdav: await startWebdav(), s3: await startS3() };
@@ -88,7 +88,7 @@ async function freezeHistory(world: World, checkout: string, out: string): Promi
   try {
     for (const at of GUARDIANS.keys()) await startNode(world, stage, at);
     const cli = new Cli(checkout, world.path('home'));
-    const history = await makeHistory({ cli, browser, nodes: world.nodes, devices, save });
+    const history = await makeHistory({ cli, browser, nodes: world.nodes, home, devices, save });
     for (const [at, node] of world.nodes.entries()) await startCopies(stage, node, at + 1, GUARDIANS[at]!.storage);
     const guardians: FrozenGuardian[] = [];
     for (const at of GUARDIANS.keys()) guardians.push(await saveGuardian(world, stage, at, out));
@@ -118,7 +118,11 @@ async function freeze(): Promise<void> {
   const world = new World();
   try {
     const out = world.path('set');
-    const [history, reshare] = await Promise.all([freezeHistory(world, checkout, out), freezeReshare(checkout, out)]);
+    const home = await world.serveApp(join(checkout, 'apps/portal/dist'), HOME_PORT);
+    const [history, reshare] = await Promise.all([
+      freezeHistory(world, checkout, out, home),
+      freezeReshare(checkout, out, home),
+    ]);
     const set: ReleaseSet = { ...history, reshare };
     saveFile(out, 'set.json', `${JSON.stringify(set, null, 2)}\n`);
     cpSync(out, target, { recursive: true });

@@ -2,7 +2,7 @@
 import { ok } from 'node:assert';
 import { mkdirSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { holdCeremony } from '../e2e/harness/ceremony.js';
+import { agreeOnHome, holdCeremony } from '../e2e/harness/ceremony.js';
 import type { GuardianNode } from '../e2e/harness/guardian-node.js';
 import { freezeAll } from '../e2e/harness/reshares.js';
 import { copiesOf, copyNow, setCopies, startWebdav, waitForCopy } from '../e2e/harness/storage-servers.js';
@@ -22,7 +22,7 @@ const MAX_FILE_BYTES = 2000;
 const COPY_FAILURE = 'STORAGE_FILE_TOO_LARGE';
 
 /** Writes the federation into the set in `out`. */
-export async function freezeReshare(checkout: string, out: string): Promise<FrozenReshare> {
+export async function freezeReshare(checkout: string, out: string, home: string): Promise<FrozenReshare> {
   const [world, webdav, limited] = [new World(), await startWebdav(), await startLimitedWebdav(MAX_FILE_BYTES)];
   const save = (path: string, content: string | Buffer): void => saveFile(out, join(FOLDER, path), content);
   try {
@@ -36,6 +36,7 @@ export async function freezeReshare(checkout: string, out: string): Promise<Froz
       await node.start();
     }
     await holdCeremony(nodes, { policies: { trial: true } });
+    await agreeOnHome(nodes, home);
     const { code: invite } = await first.post('/admin/v1/invites', { uses: 1, expiresInSeconds: 86_400 });
     const owner = ownerNamed('Ibarra');
     await enrolOwner(cli, invite, owner, ['--state', cli.newPath()]);

@@ -16,6 +16,8 @@ const FIRST_PORT = 31_101;
 export const CHANNEL_PORTS = { smtpPort: FIRST_PORT + 4, httpPort: FIRST_PORT + 5 };
 /** The first of the three ports of the federation that is stopped in a reshare. */
 export const RESHARE_PORT = FIRST_PORT + 6;
+/** The port of the app's home. */
+export const HOME_PORT = FIRST_PORT + 9;
 /** Belong to a running process, not to the data. */
 const TRANSIENT = /^node\.lock$|-shm$/;
 const COMPRESS_ABOVE_BYTES = 4096;
@@ -26,6 +28,8 @@ export interface Stage {
   readonly browser: Browser;
   /** Started. All but the last found the federation; the last joins in a reshare. */
   readonly nodes: readonly GuardianNode[];
+  /** Serves the release's app. */
+  readonly home: string;
   /** Gets a folder for each CLI device. */
   readonly devices: string;
   /** Adds a file to the set. */

@@ -72,6 +72,7 @@ export class FrozenFederation {
     const channels = federation.set.records?.channels;
     const stored = [
       ...guardians.map(({ url }) => new URL(url).port),
+      ...(federation.set.portal.home === undefined ? [] : [new URL(federation.set.portal.home).port]),
       ...(channels ? [channels.smtpPort, channels.httpPort] : []),
     ];
     for (const port of stored) federation.ports[port] = await findFreePort();

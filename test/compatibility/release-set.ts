@@ -194,7 +194,8 @@ export interface ReleaseSet {
   /** Enrolled in `cli/testator`; `letter.html` is addressed to the executor. */
   readonly will: FrozenOwner & { readonly executor: Identity };
   /** Enrolled in `browser/owner.json`, with `kit.html` and `kit-sheets.html`. Only guardian 1 approved `browser/claimant.json`. */
-  readonly portal: FrozenOwner & { readonly claimId: string; readonly kitNote: string };
+  /** `home` is the signed address of the app. Without it, the guardians served the app. */
+  readonly portal: FrozenOwner & { readonly claimId: string; readonly kitNote: string; readonly home?: string };
   /** Present if the release has the format `fedimintWallet`. */
   readonly wallets?: FrozenWallets;
   /** The number of versions in the share file of the guardian on PostgreSQL. */

@@ -96,8 +96,11 @@ export class World {
    *
    * @returns its address, without a final slash
    */
-  async serveApp(folder = process.env.WARDKEEP_TEST_APP ?? join(ROOT, 'apps/portal/dist')): Promise<string> {
-    const home = await servePortal(await readPortal(folder), await findFreePort());
+  async serveApp(
+    folder = process.env.WARDKEEP_TEST_APP ?? join(ROOT, 'apps/portal/dist'),
+    port?: number,
+  ): Promise<string> {
+    const home = await servePortal(await readPortal(folder), port ?? (await findFreePort()));
     this.#homes.push(home);
     return home.url.slice(0, -1);
   }
