@@ -6,8 +6,7 @@ import { CopyText, Hint } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { portalClient } from '../device/client.js';
 import { ownAddress } from '../leaving/departures.js';
-import { guardiansCode, homeLink } from '../leaving/home-link.js';
-import { OWN_COPY_COMMAND } from '../leaving/leave-page.js';
+import { guardiansCode, homeLink, OWN_COPY_COMMAND } from '../leaving/home-link.js';
 
 interface Destination {
   /** Undefined while it is being found, or if it cannot be. */

@@ -1,8 +1,11 @@
 import type { FederationView } from '@wardkeep/client/browser';
 import { decodeBase64url } from '@wardkeep/crypto/internal';
-import { appLink, encodeInvite, GUARDIANS_PARAMETER } from '@wardkeep/protocol/internal';
+import { appLink, encodeInvite, GUARDIANS_PARAMETER, INVITE_LIMITS } from '@wardkeep/protocol/internal';
 
 const GIVEN_GUARDIANS = new RegExp(`[?&]${GUARDIANS_PARAMETER}=[^&]*`, 'g');
+
+/** How to run the app while a federation has no home. */
+export const OWN_COPY_COMMAND = 'npm run portal';
 
 /** An invite without a token, with each guardian's current address. */
 export const guardiansCode = ({ federationId, epoch, configId, guardians }: FederationView): string =>
@@ -10,7 +13,7 @@ export const guardiansCode = ({ federationId, epoch, configId, guardians }: Fede
     federationId: decodeBase64url(federationId),
     epoch,
     configHash: decodeBase64url(configId),
-    guardianUrls: [...new Set(guardians.flatMap(({ urls }) => urls.slice(0, 1)))],
+    guardianUrls: [...new Set(guardians.flatMap(({ urls }) => urls.slice(0, 1)))].slice(0, INVITE_LIMITS.guardianUrls),
   });
 
 /**

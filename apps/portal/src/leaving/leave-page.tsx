@@ -11,12 +11,9 @@ import { useTask } from '../device/use-task.js';
 import { Problem } from '../shell/problem.js';
 import { Waiting } from '../shell/waiting.js';
 import { ExportStep } from './export-step.js';
-import { homeLink } from './home-link.js';
+import { homeLink, OWN_COPY_COMMAND } from './home-link.js';
 import { findLastExport, forgetLastExport, keepLastExport, type LastExport } from './last-export.js';
 import { useRefreshed } from './use-refreshed.js';
-
-/** For a federation without a home. */
-export const OWN_COPY_COMMAND = 'npm run portal';
 
 function ImportStep(props: { readonly federation: FederationView; readonly last: LastExport }): React.JSX.Element {
   const { t } = useTranslation('later');

@@ -5,15 +5,13 @@ import { portalClient } from '../device/client.js';
 /**
  * Asks the guardians for the current home and addresses. The client stores them, which updates the overview. If too few respond,
  * the stored ones stand.
- *
- * @returns whether the first attempt is still running
  */
-export function useRefreshed(federations: readonly Pick<FederationView, 'federationId'>[]): boolean {
-  return useQueries({
+export function useRefreshed(federations: readonly Pick<FederationView, 'federationId'>[]): void {
+  useQueries({
     queries: federations.map(({ federationId }) => ({
       queryKey: ['refresh', federationId],
       queryFn: ({ signal }: { signal: AbortSignal }) => portalClient().refreshFederation(federationId, { signal }),
       staleTime: 60_000,
     })),
-  }).some(({ isFetched }) => !isFetched);
+  });
 }

@@ -34,11 +34,6 @@ interface FoundFederation {
   readonly invite: string;
 }
 
-interface FoundAtNode extends FoundFederation {
-  /** Unverified votes for the app's home. */
-  readonly homeVotes: readonly string[];
-}
-
 /**
  * Asks a node for its federation, for a user who has lost the invite but knows a guardian's address. The result is
  * unauthenticated: the operator of the URL can present any federation. Before using the invite, the user must compare
@@ -54,20 +49,16 @@ interface FoundAtNode extends FoundFederation {
  * @throws ProtocolError ADDRESS_INVALID, ADDRESS_INSECURE
  * @throws UnreachableError, RefusedError or InvalidAnswerError if the node gives no valid response
  */
-export async function findFederation(context: ClientContext, url: string): Promise<FoundAtNode> {
+export async function findFederation(context: ClientContext, url: string): Promise<FoundFederation> {
   const address = parseNodeAddress(url);
   await cryptoReady();
   return withProgress(context, 'find-federation', async () => {
     const node = new GuardianApi(0, [address], context.transport);
-    const {
-      membership: record,
-      announcements,
-      home: homeVotes = [],
-    } = await node.federation({ signal: context.signal });
+    const { membership: record, announcements } = await node.federation({ signal: context.signal });
     const membership = await readMembership(record);
     const known = new Map<string, UrlAnnouncement>();
     await inSteps(() => learnAnnouncements(known, announcements, membership));
-    return { ...describeFound(context, membership, known, [address]), homeVotes };
+    return describeFound(context, membership, known, [address]);
   });
 }
 
