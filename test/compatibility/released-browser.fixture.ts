@@ -26,10 +26,16 @@ function defineTests(release: Release): void {
   });
   afterAll(() => stage?.close());
 
+  async function moveFromGuardian(name: string): Promise<Page> {
+    const page = await stage.openWith(name, stage.frozen.at(1).url);
+    // An owner's check-up may finish what the device had begun, so the export waits for it.
+    if (name !== 'claimant.json') await expect(page.getByText(/3 of 4 guardians/).first()).toBeVisible();
+    return moveToHome(page);
+  }
+
   /** Opens a screen of today's app with a frozen profile, whose keys are first taken to the home if they must be. */
   async function openInApp(name: string, route: string): Promise<Page> {
-    const page = await stage.openWith(name, isAtGuardian ? stage.frozen.at(1).url : stage.home);
-    const home = isAtGuardian ? await moveToHome(page) : page;
+    const home = isAtGuardian ? await moveFromGuardian(name) : await stage.openWith(name, stage.home);
     await goToPath(home, route);
     return home;
   }
@@ -57,7 +63,12 @@ function defineTests(release: Release): void {
       const code = (await scanCode(kit.locator('svg[role=img]').first())).replace(/^.*#/, '');
       const { page, url } = await followForward(context, `${stage.frozen.at(1).url}/#${code}`, stage.home);
       expect(url).toContain(`${stage.home}/#${code}?guardians=wk1`);
-      await expect(page.getByText('Guardian 2').first()).toBeVisible();
+      const guardian = page.getByText('Guardian 2').first();
+      // The oldest kits have a plain invite, which does not say what it is for.
+      const choice = page.getByRole('link', { name: /^Recover my backup/ });
+      await guardian.or(choice).waitFor();
+      if (await choice.isVisible()) await choice.click();
+      await expect(guardian).toBeVisible();
       await context.close();
     });
 

@@ -69,7 +69,9 @@ export function GuardianPage(): React.JSX.Element {
   const { pathname } = useLocation();
   // Until it succeeds, the stored version goes on working. The query repeats it when the connection returns.
   useQuery({ queryKey: ['old-copy'], queryFn: () => updateOldCopy().then(() => null), staleTime: Infinity });
-  useEffect(() => void window.scrollTo(0, 0), [pathname]);
+  useEffect(() => {
+    window.scrollTo(0, 0);
+  }, [pathname]);
   return (
     <>
       <header className="portal-header ward-no-print">
