@@ -1,4 +1,5 @@
 import { Button, Loader, Stack, Text } from '@mantine/core';
+import { useQuery } from '@tanstack/react-query';
 import type { DeviceOverview, FederationView } from '@wardkeep/client/browser';
 import { ErrorNotice, Page, SectionCard } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
@@ -9,6 +10,7 @@ import { useBackupNotices } from '../backups/notices/use-backup-notices.js';
 import { useChecked } from '../backups/use-check-up.js';
 import { LeaveTask } from '../leaving/leave-task.js';
 import { useRefreshed } from '../leaving/use-refreshed.js';
+import { unrestoredQuery } from '../recovery/unrestored-query.js';
 import { OwnCopy, useDestination } from './destination.js';
 
 interface KeysPageProps {
@@ -67,6 +69,8 @@ export function KeysPage(props: KeysPageProps): React.JSX.Element {
   );
   const results = useChecked(withBackups, { asks: true });
   const notices = useBackupNotices(withBackups, overview);
+  // A recovery whose take-over is unconfirmed has no backup to check up yet. Asking for its status confirms it, as in the app.
+  useQuery(unrestoredQuery);
   useRefreshed(federations);
   return (
     <Page title={t('guardianPage.title')} text={t('guardianPage.text')}>
