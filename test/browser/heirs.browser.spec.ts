@@ -107,7 +107,7 @@ describe('when two beneficiaries without a letter claim items with different phr
     heir = await newPerson();
     page = await heir.open(url());
     await page.getByRole('link', { name: /^Claim an inheritance/ }).click();
-    await findGuardians(page, url());
+    await findGuardians(page, federation.at(1).url);
     await heading('Who has died?');
     await expectText('The name must match their ID in full');
     await typeIdentity(page, { ...DEAD, givenNames: 'Ada Mario' });
@@ -169,7 +169,7 @@ describe('when two beneficiaries without a letter claim items with different phr
     const other = await newPerson();
     joining = await other.open(`${url()}/#${encodeClaimCode(claimId)}`);
     await joining.getByRole('link', { name: 'Join this claim' }).click();
-    await findGuardians(joining, url());
+    await findGuardians(joining, federation.at(1).url);
     await typeHeir(joining, OTHER);
     await joining.getByRole('button', { name: 'Join the claim' }).click();
     await expect(joining.getByText('You have joined the claim')).toBeVisible();

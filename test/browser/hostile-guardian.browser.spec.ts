@@ -49,6 +49,14 @@ async function readPaper(): Promise<string> {
   return code;
 }
 
+/** Opens the address that a paper names on a new phone, and enters the paper's code there. */
+async function enterPaper(path: string, code: string): Promise<void> {
+  await newPhone();
+  page = await phone.open(`${federation.home}/#${path}`);
+  await page.getByLabel(/^Code or guardian/).fill(code);
+  await steps.clickContinue(page);
+}
+
 async function stopFalseClaim(warner: GuardianNode, open: () => Promise<{ claimId: string }>): Promise<void> {
   const before = inbox.warningsFrom(warner, MAIL).length;
   const { claimId } = await open();
@@ -134,8 +142,8 @@ it('stops a false claim from an honest guardian’s mail', () =>
   stopFalseClaim(federation.at(2), () => claimAs(federation, ANNA, { approvedBy: [2] })));
 
 it('recovers on a new phone from the kit', async () => {
-  await newPhone();
-  page = await steps.openKit(phone, federation.home, papers.kit);
+  await enterPaper('/recover', papers.kit);
+  await page.getByRole('checkbox', { name: /matches/ }).check();
   await press('Start recovery');
   await page.getByRole('heading', { name: 'Call your guardians' }).waitFor();
   const claimId = page.url().split('/').at(-1)!;
@@ -169,10 +177,7 @@ it('lets her veto from one mail after all founders have been replaced, and their
 
 it('gives her heir the secret from the old letter and one address that he types', async () => {
   await time.pass(200 * DAY);
-  await newPhone();
-  page = await phone.open(`${federation.home}/#/heirs`);
-  await page.getByLabel(/^Code or guardian/).fill(papers.letter);
-  await steps.clickContinue(page);
+  await enterPaper('/heirs', papers.letter);
   await page
     .getByLabel(/address/)
     .last()

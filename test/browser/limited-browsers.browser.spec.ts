@@ -40,7 +40,7 @@ beforeAll(async () => {
     RunningFederation.found({ inProcess: true, guardians: 3 }),
   ]);
   await addOperator(federation.at(1));
-  ({ url } = federation.at(1));
+  url = federation.home;
 });
 afterEach(async () => {
   const gone = people.splice(0);

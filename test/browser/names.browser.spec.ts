@@ -52,7 +52,7 @@ afterAll(async () => {
 
 it('leads a guardian from a married claimant’s passport to her former name', async () => {
   const { url } = federation.at(1);
-  const portal = await (await Person.with(browser)).open(url);
+  const portal = await (await Person.with(browser)).open(federation.home);
   const claimId = await openClaim(portal, url, MAIDEN);
   await expect(text(portal, 'any proof of a new name')).toBeVisible();
   await reviewer.look(portal, 'names-owner');

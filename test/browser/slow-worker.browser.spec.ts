@@ -36,7 +36,7 @@ function delayOverviews(): void {
 
 it('shows a new claim although the overview comes late, and leaves a claim that the device lacks', async () => {
   const { url } = federation.at(1);
-  const portal = await (await Person.with(browser)).open(url);
+  const portal = await (await Person.with(browser)).open(federation.home);
   await portal.addInitScript(delayOverviews);
   await portal.reload();
   const claimId = await openClaim(portal, url, newIdentity());

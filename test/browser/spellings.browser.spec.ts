@@ -46,7 +46,7 @@ afterAll(async () => {
 
 it('approves her spellings in one meeting, but not an impostor’s, and leads her to the backup', async () => {
   const { url } = federation.at(1);
-  const portal = await (await Person.with(browser)).open(url);
+  const portal = await (await Person.with(browser)).open(federation.home);
   const claimId = await openClaim(portal, url, ARABIC);
   await expect(portal.getByText('Read out these words too')).toBeVisible();
   await reviewer.look(portal, 'spellings-words');
@@ -75,7 +75,7 @@ it('approves her spellings in one meeting, but not an impostor’s, and leads he
 
 it('claims the other spelling again when she corrects her date of birth', async () => {
   const { url } = federation.at(1);
-  const portal = await (await Person.with(browser)).open(url);
+  const portal = await (await Person.with(browser)).open(federation.home);
   const wrong = await openClaim(portal, url, { ...ARABIC, dateOfBirth: '1972-01-01' });
   await goToPath(portal, `/claims/${wrong}/correct`);
   await portal.getByLabel('Date of birth').fill('1972-01-02');

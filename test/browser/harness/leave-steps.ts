@@ -1,5 +1,6 @@
 /** The steps by which keys leave a guardian's address or a former home. */
 import type { BrowserContext, Page } from 'playwright-core';
+import { confirmImport } from './portal-steps.js';
 import { hold, textOfDownload } from './tab.js';
 
 /** What she carries to the home. */
@@ -28,8 +29,7 @@ export async function importAtHome(page: Page, { text, words }: CarriedKeys): Pr
   ]);
   await home.getByLabel('Or paste its contents').fill(text);
   await home.getByLabel('Passphrase of the file').fill(words);
-  await home.getByRole('button', { name: 'Import keys' }).click();
-  await home.getByText('Keys imported').waitFor();
+  await confirmImport(home);
   return home;
 }
 

@@ -52,10 +52,10 @@ export async function prepareScreens(
   const device = await joinedDevice(federation);
   const backup = `backups/${await leaveItem(device, { owner: IDENTITY, label: 'Savings wallet', people: [BENEFICIARY] })}`;
   const kit = `kit/${encodeBase64url(parseInvite(federation.plainInvite()).federationId)}`;
-  const ownerPage = await importDeviceState(owner, node.url, device);
+  const ownerPage = await importDeviceState(owner, federation.home, device);
   await goToPath(ownerPage, '/inheritance/letters');
   await addNameToSheet(ownerPage, IDENTITY);
-  const claimantPage = await claimant.open(node.url);
+  const claimantPage = await claimant.open(federation.home);
   const claimId = await openClaim(claimantPage, node.url, { ...IDENTITY, surname: 'Example' });
   await claimAs(federation, { ...IDENTITY, surname: 'Another' });
   const operatorPage = await signIn(operator, node, '/cases');
