@@ -18,6 +18,7 @@ import { PeerClient } from '../modules/peers/peer.client.js';
 import { PeersModule } from '../modules/peers/peers.module.js';
 import { LogModule } from '../modules/log/log.module.js';
 import { StatementsModule } from '../modules/statements/statements.module.js';
+import { AppHomeModule } from '../modules/federation/app-home/app-home.module.js';
 import { WindingDownModule } from '../modules/federation/winding-down/winding-down.module.js';
 import { NodeConfig, NodeFile } from '../platform/config/node-config.js';
 import type { Database } from '../platform/database/index.js';
@@ -120,7 +121,15 @@ export async function startNodeUnderTest(db: Database, clock: FakeClock, { impor
   const connections = new ConnectionLimits(config);
   const log = pino({ level: 'silent' });
   const resources = { config, database: db, keystore, connections, clock, rng: systemRng, log };
-  const core = [HttpModule, StatementsModule, LogModule, MembershipModule, WindingDownModule, PeersModule];
+  const core = [
+    HttpModule,
+    StatementsModule,
+    LogModule,
+    MembershipModule,
+    WindingDownModule,
+    AppHomeModule,
+    PeersModule,
+  ];
   const module = await Test.createTestingModule({ imports: [PlatformModule.with(resources), ...core, ...imports] })
     .overrideProvider(DiskCapacityService)
     .useValue({
