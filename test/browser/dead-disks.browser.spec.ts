@@ -6,7 +6,7 @@ import type { Browser, Page } from 'playwright-core';
 import { enrolPerson } from '../e2e/support/claims/index.js';
 import { destroy, rebuild, saveShareFile, statusOf } from '../e2e/support/fire.js';
 import { type GuardianNode, RunningFederation, waitFor } from '../e2e/harness/index.js';
-import { MailInbox } from '../e2e/support/mail-inbox.js';
+import { appLinkIn, MailInbox } from '../e2e/support/mail-inbox.js';
 import {
   addOperator,
   findUntranslated,
@@ -125,10 +125,10 @@ describe('when all three nodes burn, and two return at new addresses', () => {
     await declare(ben);
   });
 
-  it('mails the owner an address at which her old key file works', async () => {
+  it('mails the owner a link with which her old key file works', async () => {
     const mail = await waitFor('the mail', () => inbox.textsTo('owner@example.org', 'Your guardians have changed')[0]);
-    expect(mail).toContain('open your key file');
-    const page = await (await Person.with(browser)).open(/http:\/\/127\S+/.exec(mail)![0]);
+    expect(mail).toContain('before you use your key file');
+    const page = await (await Person.with(browser)).open(appLinkIn(mail));
     await page.getByRole('link', { name: 'Move your Wardkeep keys' }).click();
     await page.getByLabel('Or paste its contents').fill(keyFile);
     await page.getByRole('button', { name: 'Show what it holds' }).click();

@@ -14,7 +14,7 @@ import {
   veto,
 } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
-import { encodeRescueSheet, LIMITS } from '@wardkeep/protocol/internal';
+import { encodeRescueSheet, LIMITS, parseInvite } from '@wardkeep/protocol/internal';
 import {
   approveOn,
   claimAs,
@@ -37,7 +37,7 @@ import {
   waitFor,
 } from '../harness/index.js';
 import { copiesOf, setUpCopies, startWebdav, type StorageServer } from '../harness/storage-servers.js';
-import { MailInbox } from '../support/mail-inbox.js';
+import { guardiansIn, isFrom, MailInbox } from '../support/mail-inbox.js';
 import { mustSucceed } from '../support/wardkeep.js';
 
 jest.setTimeout(300_000);
@@ -105,9 +105,7 @@ describeWith(['rclone'], 'when all nodes are destroyed after a year', () => {
   const untilWarned = (at: number, subjects = ['Someone is trying to recover', APPROVED]) =>
     waitFor('the warnings', () =>
       guardians.every((node) =>
-        subjects
-          .flatMap((subject) => inbox.textsTo(mailOf(at), subject))
-          .some((text) => text.includes(`${node.url}/#/backups`)),
+        subjects.flatMap((subject) => inbox.textsTo(mailOf(at), subject)).some((text) => isFrom(node, text)),
       ),
     );
 
@@ -177,8 +175,8 @@ describeWith(['rclone'], 'when all nodes are destroyed after a year', () => {
       const findMail = () =>
         inbox
           .textsTo(mailOf(at), 'Your guardians have changed')
-          .find((text) => guardians.every(({ url }) => text.includes(url)));
-      const [address] = /http:\/\/127\S+/.exec(await waitFor('the mail', findMail))!;
+          .find((text) => guardians.every(({ url }) => parseInvite(guardiansIn(text)).guardianUrls.includes(url)));
+      const [address] = /http:\/\/127\S+/.exec((await waitFor('the mail', findMail)).split('type this one')[1]!)!;
       await join(device, inviteVia(kit, address));
       // The second owner leaves her app closed, because its check-up would repeat her veto.
       if (at !== 1) expect((await checkUp(device)).backups).toMatchObject([{ healthy: 4 }]);

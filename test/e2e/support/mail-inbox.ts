@@ -1,4 +1,5 @@
 /** An SMTP server on loopback for guardians in their own processes. */
+import { GUARDIANS_PARAMETER, parseInvite } from '@wardkeep/protocol/internal';
 import { tolerateResets } from '@wardkeep/testing';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import { join } from 'node:path';
@@ -6,6 +7,20 @@ import { SMTPServer, type SMTPServerAddress } from 'smtp-server';
 import { callConsole, type GuardianNode } from '../harness/index.js';
 
 const WARNING = 'Wardkeep: Someone is trying to recover your backup';
+
+/** The link to the app in a mail to an owner, an heir or a claimant. */
+export function appLinkIn(text: string): string {
+  const link = new RegExp(`http\\S+[?&]${GUARDIANS_PARAMETER}=\\w+`).exec(text)?.[0];
+  if (link === undefined) throw new Error('the mail has no link to the app');
+  return link;
+}
+
+/** The code with the guardians' addresses in a mail or its link. */
+export const guardiansIn = (text: string): string => appLinkIn(text).split('=').at(-1)!;
+
+/** A guardian names itself first in its links. */
+export const isFrom = (node: GuardianNode, text: string): boolean =>
+  parseInvite(guardiansIn(text)).guardianUrls[0] === node.url;
 
 /** Collects the mail of guardians. */
 export class MailInbox {
@@ -71,7 +86,7 @@ export class MailInbox {
   /** The texts in which one guardian warned a recipient that a recovery claim is open. */
   warningsFrom(node: GuardianNode, recipient: string): string[] {
     return this.#texts
-      .filter(({ to, text }) => to === recipient && text.includes(WARNING) && text.includes(`${node.url}/#/backups`))
+      .filter(({ to, text }) => to === recipient && text.includes(WARNING) && isFrom(node, text))
       .map(({ text }) => text);
   }
 

@@ -123,10 +123,12 @@ describe.each(EPOCHS)('when an owner vetoes in %s', (_name, build) => {
 
 describe('when the link of a warning is pasted', () => {
   const claimId = `${'a-_Z'.repeat(10)}09A`;
-  const link = `https://guardian.example/#/backups?claim=${claimId}&from=warning`;
+  const link = `https://app.example/#/backups?claim=${claimId}&guardians=wk1${'qpzry9x8'.repeat(60)}`;
 
   it.each([
     ['as it was sent', link],
+    ['as a guardian’s own page had it', `https://guardian.example/#/backups?claim=${claimId}&from=warning`],
+    ['without the end of its guardians', link.slice(0, 200)],
     ['inside a mail filter’s redirect', `https://filter.example/?url=${encodeURIComponent(link)}&data=05`],
     ['broken over two lines', `${link.slice(0, 60)}\r\n ${link.slice(60)}`],
     ['as a bare id between direction marks', `\u200e${claimId}\u200f\n`],

@@ -82,6 +82,7 @@ export const SHARED_SETTINGS: Readonly<Record<SettingKind, Place>> = Object.free
   'had-copies': 'in the file',
   health: 'not needed: a restored node scrubs and compares at once',
   'guardian-change': 'not needed: peers say whether the mail was sent',
+  'home-mail': 'not needed: peers say whether the mail was sent',
   invitation: 'in the file',
   'key-changes': 'in the file',
   'last-signs': 'in the file',

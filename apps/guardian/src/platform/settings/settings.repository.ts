@@ -43,6 +43,8 @@ export type SettingName =
   | `health/${string}`
   /** The last change of guardians, and how far owners and executors have been notified of it. */
   | 'guardian-change'
+  /** The progress of the search for owners who must hear of the app's new home. */
+  | 'home-mail'
   /** The federation that this node is invited to join, and whether its operators have accepted. */
   | 'invitation'
   /** The reported history of the owner of a backup, by its id (docs/protocol/owner.md). */

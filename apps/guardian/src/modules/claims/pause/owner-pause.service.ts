@@ -78,7 +78,7 @@ export class OwnerPauseService {
     );
     const howToStop = [
       texts.words(verificationWords(claim.claim_id).join(' ')),
-      `${texts.device} ${this.links.vetoUrlOf(claim.claim_id)}`,
+      texts.device,
       texts.call(membership.size.rejectionsToClose, guardians.length, rejecters.size),
     ];
     const hasOpened = backups.some(({ state }) => state.status === 'released');

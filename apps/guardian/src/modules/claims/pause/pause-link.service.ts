@@ -39,14 +39,6 @@ export class PauseLinkService {
   }
 
   /**
-   * The owner's list of backups, with all that a device needs to veto a claim that it cannot see. The id does not come last,
-   * because mail apps leave a final `-` or `_` out of a link.
-   */
-  vetoUrlOf(claimId: string): string {
-    return `${this.config.file.publicUrl.replace(/\/+$/, '')}/#/backups?claim=${claimId}&from=warning`;
-  }
-
-  /**
    * @param given - The token, or the link's fragment as it reached the pause page.
    * @throws ProblemError PAUSE_LINK_INVALID
    */

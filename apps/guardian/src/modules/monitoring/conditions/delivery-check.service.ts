@@ -13,7 +13,15 @@ import { type ConditionCheck, finding, type Observations } from './condition-sta
 
 /** Greylisting and short outages are over by then. */
 const OVERDUE_MS = 3_600_000;
-const USER_MAIL_KINDS = ['notice', 'change-mail', 'claim-mail', 'rehearsal-mail', 'announcement', 'yearly-mail'];
+const USER_MAIL_KINDS = [
+  'notice',
+  'change-mail',
+  'claim-mail',
+  'rehearsal-mail',
+  'announcement',
+  'home-mail',
+  'yearly-mail',
+];
 const OPERATOR_MAIL_KINDS = ['mail', 'alert-mail'];
 const PUSH_KINDS = ['push', 'change-push'];
 

@@ -11,6 +11,7 @@ import { type GuardianChange, GuardianChangeRepository } from '../queue/guardian
 import { CHANGE_LIFETIME_MS, GuardianChangeService } from '../queue/guardian-change.service.js';
 import { RecipientsService, ROLES } from '../queue/recipients.service.js';
 import { MailQueueService } from './mail-queue.service.js';
+import { MailSenderService } from './mail-sender.service.js';
 import { renderGuardianChange } from './templates.js';
 
 /** Batched, so that a claim warning waits behind one batch and not behind every owner. */
@@ -25,7 +26,7 @@ const Message = z.object({
   place: z.object({ policyId: z.string(), role: z.enum(ROLES), at: z.int() }),
 });
 
-/** Mails the new guardians' addresses to owners and executors, in batches. */
+/** Mails the new guardians, and a link with their addresses, to owners and executors, in batches. */
 @Injectable()
 export class GuardianChangeMailService {
   constructor(
@@ -37,6 +38,7 @@ export class GuardianChangeMailService {
     private readonly backups: BackupRepository,
     private readonly people: RecipientsService,
     private readonly queues: MailQueueService,
+    private readonly sender: MailSenderService,
     private readonly changes: GuardianChangeService,
     private readonly records: GuardianChangeRepository,
   ) {
@@ -81,13 +83,11 @@ export class GuardianChangeMailService {
     if (address === null) return;
     const membership = await this.federation.current();
     const { language, mail: to } = address;
-    const guardians = await this.changes.listAddresses(membership);
     const previous = membership.chain.findLast(({ config }) => config.epoch < epoch)?.config ?? membership.current;
     const written = renderGuardianChange({
+      ...(await this.sender.get()),
       role: place.role,
       language,
-      federation: membership.name,
-      guardians,
       since: change.since,
       approvals: { before: previous.size.approvalThreshold, now: membership.current.size.approvalThreshold },
     });

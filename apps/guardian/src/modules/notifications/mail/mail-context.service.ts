@@ -1,20 +1,18 @@
 import { Injectable } from '@nestjs/common';
 import { earliest, hasRecordGap, memoryOf } from '@wardkeep/protocol/internal';
-import { NodeConfig } from '../../../platform/config/node-config.js';
 import type { BackupRow } from '../../backups/storage/backup.repository.js';
 import { PauseLinkService } from '../../claims/pause/pause-link.service.js';
-import { GuardianChangeService } from '../queue/guardian-change.service.js';
 import type { MailMessage } from '../queue/payloads.js';
 import { RecipientsService } from '../queue/recipients.service.js';
 import type { Topic } from '../queue/topic.js';
+import { MailSenderService } from './mail-sender.service.js';
 import type { MailContext } from './templates.js';
 
 /** Decides what a notification says to one address, judged by all items that name the address (promise 10). */
 @Injectable()
 export class MailContextService {
   constructor(
-    private readonly config: NodeConfig,
-    private readonly changes: GuardianChangeService,
+    private readonly sender: MailSenderService,
     private readonly people: RecipientsService,
     private readonly pauseLinks: PauseLinkService,
   ) {}
@@ -44,10 +42,8 @@ export class MailContextService {
       language,
       isReminder: reminder !== null,
       role: place.role,
-      federation: membership.name,
-      portal: this.config.file.publicUrl,
+      ...(await this.sender.get()),
       ...(!isOver && this.#findLinks(message, topic, language)),
-      guardians: await this.changes.listAddresses(membership),
     };
   }
 
@@ -84,7 +80,7 @@ export class MailContextService {
     const { claim_id: claimId } = claim;
     return {
       pauseLink: items?.isPausable === false ? undefined : this.pauseLinks.urlOf(claimId, recipient, language),
-      vetoLink: this.pauseLinks.vetoUrlOf(claimId),
+      claimId,
     };
   }
 }

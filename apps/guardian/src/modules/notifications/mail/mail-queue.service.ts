@@ -9,7 +9,16 @@ import { type Mail, MailError, SmtpClient } from './smtp.client.js';
 
 /** The outbox kinds of each queue. A `news` entry fans out into one `notice` per recipient. Codes bypass the outbox. */
 const OUTBOX_KINDS: Readonly<Record<MailQueueName, readonly string[]>> = Object.freeze({
-  notices: ['notice', 'news', 'change-mail', 'claim-mail', 'rehearsal-mail', 'announcement', 'yearly-mail'],
+  notices: [
+    'notice',
+    'news',
+    'change-mail',
+    'claim-mail',
+    'rehearsal-mail',
+    'announcement',
+    'home-mail',
+    'yearly-mail',
+  ],
   operators: ['mail', 'alert-mail'],
   codes: [],
 });

@@ -21,6 +21,7 @@ import { GuardianChangeMailService } from './guardian-change-mail.service.js';
 import { GuardianChangeController } from './guardian-change.controller.js';
 import { MailFailureRepository } from './mail-failure.repository.js';
 import { MailQueueService } from './mail-queue.service.js';
+import { MailSenderService } from './mail-sender.service.js';
 import { MailSettingsRepository } from './mail-settings.repository.js';
 import { MailTurnService } from './mail-turn.service.js';
 import { MailController } from './mail.controller.js';
@@ -29,6 +30,7 @@ import { NotificationMailService } from './notification-mail.service.js';
 import { OperatorMailDeliveryService } from './operator-mail-delivery.service.js';
 import { OperatorMailService } from './operator-mail.service.js';
 import { AnnouncementMailService } from './announcements/announcement-mail.service.js';
+import { HomeMailService } from './announcements/home-mail.service.js';
 import { OwnerChangeScanService } from './announcements/owner-change-scan.service.js';
 import { OwnerChangeService } from './announcements/owner-change.service.js';
 import { MailContextService } from './mail-context.service.js';
@@ -59,6 +61,7 @@ import { SmtpClient } from './smtp.client.js';
     GuardianChangeMailService,
     MailFailureRepository,
     MailQueueService,
+    MailSenderService,
     MailService,
     MailSettingsRepository,
     MailTurnService,
@@ -73,6 +76,7 @@ import { SmtpClient } from './smtp.client.js';
     OperatorMailService,
     SmtpClient,
     AnnouncementMailService,
+    HomeMailService,
     OwnerChangeScanService,
     OwnerChangeService,
     MailContextService,

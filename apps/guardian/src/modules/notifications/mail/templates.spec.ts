@@ -1,9 +1,12 @@
 import { describe, expect, it } from '@jest/globals';
 import { CLAIMANT_EVENTS, DEATH_NOTICE_STATUSES, CLAIM_NOTIFICATION_EVENTS } from '@wardkeep/protocol/internal';
+import { linksOf } from './mail-links.fixture.js';
 import { en } from './messages/en.js';
 import { es } from './messages/es.js';
+import { renderAnnouncement, renderNewHome, renderYearly } from './owner-templates.js';
 import { type MailContext, renderClaimantStep, renderGuardianChange, renderNotification } from './templates.js';
 
+const links = linksOf();
 const ABOUT: MailContext = {
   kind: 'recovery',
   event: 'certified',
@@ -13,17 +16,17 @@ const ABOUT: MailContext = {
   federation: 'Harbour',
   date: Date.UTC(2031, 1, 3, 14, 5),
   since: Date.UTC(2031, 0, 3),
-  portal: 'https://c.example/ward/',
+  links,
   guardians: [{ name: 'Anna', contact: '+41 44 111' }],
 };
 
 describe('when a notification is rendered', () => {
-  it('includes the event, its date, the portal link and the guardians’ contacts', () => {
+  it('includes the event, its date, the link to the home and the guardians’ contacts', () => {
     const { subject, text } = renderNotification(ABOUT);
     expect(subject).toBe('Wardkeep: Your guardians have approved a recovery');
     expect(text).toContain('at Harbour have approved a claim');
     expect(text).toMatch(/from 3 February 2031 at 14:05 UTC/);
-    expect(text).toContain('\nhttps://c.example/ward/#/backups\n');
+    expect(text).toContain(`\n${links.to('/backups')}\n`);
     expect(text).toContain('\nAnna: +41 44 111\n');
   });
 
@@ -114,14 +117,18 @@ describe('when a notification is rendered', () => {
 describe.each(['en', 'es'])('when a change of guardians is rendered in %s', (language) => {
   const guardians = [{ name: 'Anna', contact: '+41 44 111', urls: ['https://a.example', 'https://b.example'] }];
   const write = (role: MailContext['role']) =>
-    renderGuardianChange({ role, language, federation: 'Harbour', guardians, since: 0 });
+    renderGuardianChange({ role, language, federation: 'Harbour', guardians, links, since: 0 });
 
-  it.each(['owner', 'executors'] as const)('gives the %s every address', (role) => {
-    const { subject, text } = write(role);
-    expect(text).toContain('\nAnna: +41 44 111\nhttps://a.example\nhttps://b.example\n');
-    expect(text).toContain('Harbour');
-    expect(subject + text).not.toMatch(/[{}]|undefined/);
-  });
+  it.each(['owner', 'executors'] as const)(
+    'gives the %s the contacts, and only the sender’s address, to type into the app',
+    (role) => {
+      const { subject, text } = write(role);
+      expect(text).toContain('\nAnna: +41 44 111\n');
+      expect(text.match(/https:\S+/g)).toEqual([links.to(role === 'owner' ? '/backups' : '/'), links.ownUrl]);
+      expect(text).toContain('Harbour');
+      expect(subject + text).not.toMatch(/[{}]|undefined/);
+    },
+  );
 
   it.each([
     ['owner', 2, true],
@@ -130,7 +137,15 @@ describe.each(['en', 'es'])('when a change of guardians is rendered in %s', (lan
     ['executors', 2, false],
   ] as const)('tells the %s that %i approvals suffice instead of 3: %s', (role, now, isTold) => {
     const approvals = { before: 3, now };
-    const { text } = renderGuardianChange({ role, language, federation: 'Harbour', guardians, since: 0, approvals });
+    const { text } = renderGuardianChange({
+      role,
+      language,
+      federation: 'Harbour',
+      guardians,
+      links,
+      since: 0,
+      approvals,
+    });
     expect(/ \d (of them|de ellos).* 3\./.test(text)).toBe(isTold);
   });
 
@@ -140,11 +155,54 @@ describe.each(['en', 'es'])('when a change of guardians is rendered in %s', (lan
   });
 });
 
+describe.each(['en', 'es'])('the links of mail in %s', (language) => {
+  const guardians = [{ name: 'Anna', contact: '+41 44 111', urls: ['https://a.example'] }];
+  const step = { event: 'ready', key: '', isEnding: false, date: 0, count: 1, total: 1 } as const;
+  const messages = language === 'en' ? en : es;
+  type Render = (about: MailContext) => { text: string };
+  const MAILS: [string, string, Render][] = [
+    ['a warning', '/backups?claim=ID', (about) => renderNotification({ ...about, claimId: 'ID' })],
+    ['a death notice', '/backups', (about) => renderNotification({ ...about, kind: 'death', event: 'asked' })],
+    ['an heir’s mail', '/', (about) => renderNotification({ ...about, kind: 'inheritance', role: 'executors' })],
+    ['a claimant’s mail', '/', (about) => renderClaimantStep({ ...about, kind: 'recovery', step, openedAt: 0 })],
+    ['the yearly mail', '/backups', (about) => renderYearly({ ...about, offLink: '' })],
+    [
+      'a change',
+      '/backups',
+      (about) => renderAnnouncement({ ...about, changes: [{ change: 'deleted', at: 0 }], isSummary: false }),
+    ],
+  ];
+
+  it.each(MAILS)('lead from %s only to %s at the home', (_, route, render) => {
+    const { text } = render({ ...ABOUT, language, guardians });
+    expect(text.match(/https:\S+/g)).toEqual([links.to(route)]);
+    expect(text).not.toContain(messages['link.no-home']);
+  });
+
+  it.each(MAILS)('warn in %s against typing words, if there is no home', (_, route, render) => {
+    const own = linksOf({ home: undefined });
+    const { text } = render({ ...ABOUT, language, guardians, links: own });
+    expect(text).toContain(`${own.to(route)}\n\n${messages['link.no-home']}`);
+  });
+
+  it('are followed in a warning by what to do without keys, until it is too late to veto', () => {
+    const says = (event: MailContext['event']) =>
+      renderNotification({ ...ABOUT, language, event, claimId: 'ID' }).text.includes(messages['act.no-keys']);
+    expect([says('opened'), says('certified'), says('released')]).toEqual([true, true, false]);
+  });
+
+  it('come with the address and the holder in the mail about a new home', () => {
+    const home = { url: 'https://app.example', holder: 'Valley Software' };
+    const { text } = renderNewHome({ ...ABOUT, language, guardians, home });
+    expect(text.match(/https:\S+|Valley Software|[{}]/g)).toEqual([home.url, home.holder, links.to('/move')]);
+  });
+});
+
 describe.each(['en', 'es'])('subjects in %s', (language) => {
   const write = (kind: 'recovery' | 'inheritance') =>
     CLAIMANT_EVENTS.map((event) => {
       const step = { event, key: event, isEnding: false, date: ABOUT.date, count: 2, total: 2 };
-      return renderClaimantStep({ kind, step, language, federation: '{date}', openedAt: 0, guardians: [] });
+      return renderClaimantStep({ kind, step, language, federation: '{date}', openedAt: 0, guardians: [], links });
     });
 
   it.each(['recovery', 'inheritance'] as const)('are unique across all mail about a claim for %s', (kind) => {
@@ -177,7 +235,15 @@ describe.each(['en', 'es'])('mail about a dispute in %s', (language) => {
     ['inheritance', ABOUT.date, /2031/],
   ] as const)('names the next step of a claim for %s, whose override takes effect at %s', (kind, date, next) => {
     const step = { event: 'stopped', key: '', isEnding: false, isDisputed: true, date, count: 0, total: 0 } as const;
-    const { text } = renderClaimantStep({ kind, step, language, federation: 'Harbour', openedAt: 0, guardians: [] });
+    const { text } = renderClaimantStep({
+      kind,
+      step,
+      language,
+      federation: 'Harbour',
+      openedAt: 0,
+      guardians: [],
+      links,
+    });
     expect(text).toMatch(next);
     expect(text).toContain('disput');
   });

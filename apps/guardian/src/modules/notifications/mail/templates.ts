@@ -4,7 +4,7 @@ import { claimantEn, type ClaimantMessages } from './messages/claimant.en.js';
 import { claimantEs } from './messages/claimant.es.js';
 import { en, type Messages } from './messages/en.js';
 import { es } from './messages/es.js';
-import type { GuardianAddress } from '../queue/guardian-change.service.js';
+import type { MailLinks } from './mail-links.js';
 import type { NotificationEvent } from '../queue/notification.repository.js';
 import type { PlanPosition } from '../queue/recipients.service.js';
 import type { Topic } from '../queue/topic.js';
@@ -18,14 +18,21 @@ interface Language {
 const ENGLISH: Language = { locale: 'en-GB', messages: en, claimant: claimantEn };
 const SPANISH: Language = { locale: 'es', messages: es, claimant: claimantEs };
 
-export interface MailContext {
+/** What every mail says of the federation. */
+export interface Sender {
+  readonly federation: string;
+  /** Without their addresses: a reader would open them, and a guardian's server may show her any page. */
+  readonly guardians: readonly { readonly name: string; readonly contact: string }[];
+  readonly links: MailLinks;
+}
+
+export interface MailContext extends Sender {
   readonly kind: Topic['kind'] | 'will';
   readonly event: NotificationEvent;
   readonly isReminder: boolean;
   readonly role: PlanPosition['role'];
   /** ISO 639-1. Unsupported languages fall back to English. */
   readonly language: string;
-  readonly federation: string;
   /** Value of `{date}`, in milliseconds since 1970. For `certified`, null says that guardians have yet to restart all waits. */
   readonly date: number | null;
   /** The earliest time before `date` from which the claim can reach another item under this address. */
@@ -43,11 +50,8 @@ export interface MailContext {
   /** Whether a mail about backups covers wills too. */
   readonly hasWills?: boolean;
   readonly pauseLink?: string | undefined;
-  /** Replaces the link to her backups while she can veto. */
-  readonly vetoLink?: string | undefined;
-  /** URL of this guardian's portal. */
-  readonly portal: string;
-  readonly guardians: readonly { readonly name: string; readonly contact: string }[];
+  /** Given while she can veto. Her link names the claim, so that a device can veto one that it cannot see. */
+  readonly claimId?: string | undefined;
 }
 
 export const messagesIn = (language: string): Language => (language === 'es' ? SPANISH : ENGLISH);
@@ -90,8 +94,7 @@ export function renderNotification(about: MailContext): { readonly subject: stri
     translate(about.event === 'certified' && about.date === null ? `${text}.undated` : text),
     ...(hasSooner ? [translate(isOwner ? 'also.sooner' : 'also.sooner.others')] : []),
     ...detailsOf(about).map(translate),
-    // Only owners have a list of backups to link to.
-    `${translate(`act.${actOf(about)}`)}\n${about.vetoLink ?? portalLink(about.portal, isOwner ? 'backups' : '')}`,
+    ...withLink(translate(`act.${actOf(about)}`), routeOf(about), about),
     ...otherWaysOf(about, messages),
     ...closingOf(about),
   ];
@@ -100,11 +103,19 @@ export function renderNotification(about: MailContext): { readonly subject: stri
   return { subject: `Wardkeep: ${title}`, text: `${paragraphs.join('\n\n')}\n` };
 }
 
+/** Only owners have a list of backups to link to. */
+function routeOf({ role, claimId }: MailContext): string {
+  if (role !== 'owner') return '/';
+  return claimId === undefined ? '/backups' : `/backups?claim=${claimId}`;
+}
+
 /** The paragraphs for an owner who cannot veto. */
-function otherWaysOf({ event, rest, isOverridden = false, pauseLink }: MailContext, messages: Messages): string[] {
+function otherWaysOf(about: MailContext, messages: Messages): string[] {
+  const { event, rest, isOverridden = false, claimId, pauseLink } = about;
   const asksForVeto = rest === 'threatened' || !['ended', 'released', 'overruled'].includes(event);
   const pause = messages[isOverridden ? 'act.blocked.pause' : 'act.pause'];
   return [
+    ...(claimId !== undefined && asksForVeto ? [messages['act.no-keys']] : []),
     ...(isOverridden && asksForVeto ? [messages['act.blocked']] : []),
     ...(pauseLink === undefined ? [] : [`${pause}\n${pauseLink}`]),
   ];
@@ -112,8 +123,7 @@ function otherWaysOf({ event, rest, isOverridden = false, pauseLink }: MailConte
 
 /** An executor may not know of the plan, so their version mentions neither the owner nor a death. */
 export function renderGuardianChange(
-  about: Pick<MailContext, 'role' | 'language' | 'federation' | 'since'> & {
-    readonly guardians: readonly GuardianAddress[];
+  about: Pick<MailContext, 'role' | 'language' | 'since' | keyof Sender> & {
     /** The approval threshold before the change, and today. */
     readonly approvals?: { readonly before: number; readonly now: number };
   },
@@ -123,11 +133,12 @@ export function renderGuardianChange(
   const { before = 0, now = 0 } = about.approvals ?? {};
   const values = { federation: about.federation, before: String(before), now: String(now) };
   const paragraphs = [
-    fill(messages[`changed.${reader}`], values),
-    ...about.guardians.map(addressLines),
+    [fill(messages[`changed.${reader}`], values), ...about.guardians.map(contactLine)].join('\n'),
     ...(reader === 'owner' && now < before ? [fill(messages['changed.fewer'], values)] : []),
     fill(messages['when.changed'], { since: formatTime(locale, about.since) }),
-    messages[`act.changed.${reader}`],
+    ...withLink(messages[`act.changed.${reader}`], reader === 'owner' ? '/backups' : '/', about),
+    fill(messages['changed.address'], { address: about.links.ownUrl }),
+    ...(reader === 'owner' ? [messages['changed.papers']] : []),
     messages.foot,
   ];
   return { subject: `Wardkeep: ${messages[`subject.changed.${reader}`]}`, text: `${paragraphs.join('\n\n')}\n` };
@@ -147,19 +158,18 @@ export function renderRehearsal(
   return { subject: `Wardkeep: ${messages['subject.rehearsal']}`, text: `${paragraphs.join('\n\n')}\n` };
 }
 
-interface ClaimantContext extends Pick<MailContext, 'language' | 'federation'> {
+interface ClaimantContext extends Pick<MailContext, 'language' | keyof Sender> {
   readonly kind: ClaimKind;
   readonly step: ClaimantStep;
   /** Given if the step's date is unknown. */
   readonly awaited?: AwaitedGuardians | null;
   /** Milliseconds since 1970. */
   readonly openedAt: number;
-  readonly guardians: readonly GuardianAddress[];
 }
 
 /**
- * Renders one step of a claim. It quotes nothing that the claimant typed, since the address may be someone else's. It has no
- * link to the claim, whose key is stored under whichever guardian's web address the claimant used.
+ * Renders one step of a claim. It quotes nothing that the claimant typed, since the address may be someone else's. For the same
+ * reason its link opens the start page, which lists the device's claims: a claim's id would reveal its words.
  */
 export function renderClaimantStep(about: ClaimantContext): { readonly subject: string; readonly text: string } {
   const { event, date, count, total, isDisputed, cause } = about.step;
@@ -182,25 +192,26 @@ export function renderClaimantStep(about: ClaimantContext): { readonly subject: 
     translate('about'),
     ...(cause === undefined ? [] : [translate(`voided.${cause}`)]),
     translate(name),
-    translate('page'),
-    translate('guardians'),
-    ...about.guardians.map(addressLines),
+    ...withLink(translate('page'), '/', about),
+    translate('page.elsewhere'),
+    [translate('guardians'), ...about.guardians.map(contactLine)].join('\n'),
     translate('foot'),
   ];
   return { subject: `Wardkeep: ${translate(`subject.${name}`)}`, text: `${paragraphs.join('\n\n')}\n` };
 }
 
-const addressLines = ({ name, contact, urls }: GuardianAddress): string => [`${name}: ${contact}`, ...urls].join('\n');
+const contactLine = ({ name, contact }: Sender['guardians'][number]): string => `${name}: ${contact}`;
 
-export const portalLink = (portal: string, page: string): string => `${portal.replace(/\/+$/, '')}/#/${page}`;
+/** A paragraph that ends in a link to a screen of the app. Without a home, another says whose page the link opens. */
+export function withLink(text: string, route: string, about: Pick<MailContext, 'language' | 'links'>): string[] {
+  const { messages } = messagesIn(about.language);
+  return [`${text}\n${about.links.to(route)}`, ...(about.links.hasHome ? [] : [messages['link.no-home']])];
+}
 
 /** The last paragraphs of a mail: the guardians' contacts, and what they never ask. */
 export function closingOf({ language, guardians }: Pick<MailContext, 'language' | 'guardians'>): string[] {
   const { messages } = messagesIn(language);
-  return [
-    [messages.guardians, ...guardians.map(({ name, contact }) => `${name}: ${contact}`)].join('\n'),
-    messages.foot,
-  ];
+  return [[messages.guardians, ...guardians.map(contactLine)].join('\n'), messages.foot];
 }
 
 /** The key of the first paragraph and of the subject. */

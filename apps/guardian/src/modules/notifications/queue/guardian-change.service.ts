@@ -11,13 +11,6 @@ import { type ChangeRecord, type GuardianChange, GuardianChangeRepository } from
 /** Notifications about a change expire after this time. */
 export const CHANGE_LIFETIME_MS = 60 * 86_400_000;
 
-/** A guardian's public contact details. */
-export interface GuardianAddress {
-  readonly name: string;
-  readonly contact: string;
-  readonly urls: readonly string[];
-}
-
 /** Detects that a reshare, or a restore by declaration, has changed the guardians or their addresses. */
 @Injectable()
 export class GuardianChangeService {
@@ -39,11 +32,6 @@ export class GuardianChangeService {
     const record = known?.configId === membership.current.id ? known : await this.#record(membership, known);
     const { change } = await this.#recordRestore(membership, record);
     return change !== null && this.clock.now() - change.since < CHANGE_LIFETIME_MS ? change : null;
-  }
-
-  /** The current guardians with their latest announced contact details. */
-  listAddresses(membership: Membership): Promise<(GuardianAddress & { readonly index: number })[]> {
-    return this.announcements.listAddresses(membership);
   }
 
   /** After a fire, a device may know no address that responds, and so cannot learn the new ones by itself. */
@@ -78,7 +66,7 @@ export class GuardianChangeService {
 
   /** Leaves out a guardian without an announcement, which does not count as a changed address. */
   async #listUrls(membership: Membership): Promise<ChangeRecord['urls']> {
-    const announced = (await this.listAddresses(membership)).filter(({ urls }) => urls.length > 0);
+    const announced = (await this.announcements.listAddresses(membership)).filter(({ urls }) => urls.length > 0);
     return Object.fromEntries(announced.map(({ index, urls }) => [String(index), urls.join(' ')]));
   }
 

@@ -2,15 +2,13 @@ import { Injectable } from '@nestjs/common';
 import { decodeBase64url, encodeBase64url, fromUtf8, sha256, utf8 } from '@wardkeep/crypto/internal';
 import { z } from 'zod';
 import { Clock } from '../../../../platform/clock/clock.js';
-import { NodeConfig } from '../../../../platform/config/node-config.js';
 import type { Tx } from '../../../../platform/database/index.js';
 import { NonceRepository } from '../../../../platform/nonces/nonce.repository.js';
 import { type Delivery, OutboxService } from '../../../../platform/outbox/outbox.service.js';
-import { FederationService } from '../../../membership/federation.service.js';
-import { GuardianChangeService } from '../../queue/guardian-change.service.js';
 import { NOTIFICATION_LIFETIME_MS } from '../../queue/payloads.js';
 import { RecipientsService } from '../../queue/recipients.service.js';
 import { MailQueueService } from '../mail-queue.service.js';
+import { MailSenderService } from '../mail-sender.service.js';
 import { OWNER_CHANGES, type OwnerChange, renderAnnouncement } from '../owner-templates.js';
 
 const DAY_MS = 86_400_000;
@@ -41,12 +39,10 @@ type Message = z.infer<typeof Message>;
 @Injectable()
 export class AnnouncementMailService {
   constructor(
-    private readonly config: NodeConfig,
     private readonly clock: Clock,
     private readonly outbox: OutboxService,
     private readonly nonces: NonceRepository,
-    private readonly federation: FederationService,
-    private readonly guardians: GuardianChangeService,
+    private readonly sender: MailSenderService,
     private readonly people: RecipientsService,
     private readonly queues: MailQueueService,
   ) {
@@ -92,10 +88,7 @@ export class AnnouncementMailService {
     const address = await this.people.findOwnerAddress(policyId);
     if (address === null) return;
     const { mail: to, language } = address;
-    const membership = await this.federation.current();
-    const guardians = await this.guardians.listAddresses(membership);
-    const sender = { federation: membership.name, portal: this.config.file.publicUrl, guardians };
-    const written = renderAnnouncement({ ...sender, language, changes, isSummary });
+    const written = renderAnnouncement({ ...(await this.sender.get()), language, changes, isSummary });
     const messageId = `<${encodeBase64url(sha256(payload))}@wardkeep.invalid>`;
     await this.queues.send('notices', { to, messageId, ...written, hidden: { [to]: '[recipient]' } }, signal);
   }

@@ -9,10 +9,10 @@ import type { Delivery } from '../../../../platform/outbox/outbox.service.js';
 import { AgreedClockService } from '../../../peers/agreed-clock.service.js';
 import { CatchUpService } from '../../queue/catch-up.service.js';
 import { ClaimantQueueService } from '../../queue/claimant-queue.service.js';
-import { GuardianChangeService } from '../../queue/guardian-change.service.js';
 import { NotificationRepository } from '../../queue/notification.repository.js';
 import { parseClaimantMessage } from '../../queue/payloads.js';
 import { MailQueueService } from '../mail-queue.service.js';
+import { MailSenderService } from '../mail-sender.service.js';
 import { renderClaimantStep } from '../templates.js';
 import { type ClaimantTurn, ClaimantTurnService } from './claimant-turn.service.js';
 
@@ -42,7 +42,7 @@ export class ClaimantMailService {
     private readonly queue: ClaimantQueueService,
     private readonly turns: ClaimantTurnService,
     private readonly notifications: NotificationRepository,
-    private readonly changes: GuardianChangeService,
+    private readonly sender: MailSenderService,
     private readonly queues: MailQueueService,
     private readonly catchUp: CatchUpService,
   ) {
@@ -82,12 +82,8 @@ export class ClaimantMailService {
     return this.nonces.takeDailySlot(`claim-mail/${this.#tagOf(to.toLowerCase())}`, MAX_PER_DAY);
   }
 
-  async #send(
-    { snapshot: { claim, membership }, to, language, step, awaited }: ClaimantTurn,
-    signal: AbortSignal,
-  ): Promise<void> {
-    const guardians = await this.changes.listAddresses(membership);
-    const about = { kind: claim.kind, openedAt: claim.opened_at, federation: membership.name, guardians };
+  async #send({ snapshot: { claim }, to, language, step, awaited }: ClaimantTurn, signal: AbortSignal): Promise<void> {
+    const about = { ...(await this.sender.get()), kind: claim.kind, openedAt: claim.opened_at };
     // Deterministic, so that a server can detect a duplicate sent after a crash. A claim id would reveal its words.
     const messageId = `<${this.#tagOf(`${claim.claim_id}/${step.key}`)}@wardkeep.invalid>`;
     const written = renderClaimantStep({ ...about, step, awaited, language });

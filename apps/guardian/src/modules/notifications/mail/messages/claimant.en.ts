@@ -119,7 +119,9 @@ export const claimantEn = {
   'recovery.expired':
     'Your recovery was not finished in time, and has expired. Your old device may still be able to change or delete any backup or will that it holds. You can start a new recovery now, which the guardians will need to approve again.',
 
-  page: 'To see your claim, open Wardkeep at the same web address, on the same device and in the same browser that you used to start it.',
+  page: 'To see your claim, open this page on the same device and in the same browser that you used to start it:',
+  'page.elsewhere':
+    'If your claim is not there, open Wardkeep where you started it, and move your Wardkeep keys from there. Type no secret words on that earlier page.',
   guardians: 'The guardians:',
   foot: 'Never tell anyone your secret phrase, not even a guardian. If you did not open this claim, tell a guardian.',
   'recovery.foot':

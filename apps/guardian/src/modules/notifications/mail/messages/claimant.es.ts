@@ -124,7 +124,9 @@ export const claimantEs: ClaimantMessages = {
   'recovery.expired':
     'Su recuperación no se terminó a tiempo y ha caducado. Su dispositivo anterior quizá aún pueda cambiar o eliminar cualquier copia o testamento que tenga. Ya puede iniciar otra recuperación, que los guardianes tendrán que aprobar de nuevo.',
 
-  page: 'Para ver su solicitud, abra Wardkeep en la misma dirección web, el mismo dispositivo y el mismo navegador con los que la inició.',
+  page: 'Para ver su solicitud, abra esta página en el mismo dispositivo y el mismo navegador con los que la inició:',
+  'page.elsewhere':
+    'Si su solicitud no aparece, abra Wardkeep donde la inició y traslade desde allí sus claves de Wardkeep. No escriba palabras secretas en esa página anterior.',
   guardians: 'Los guardianes:',
   foot: 'No diga nunca su frase secreta a nadie, ni siquiera a un guardián. Si no presentó esta solicitud, avise a un guardián.',
   'recovery.foot':

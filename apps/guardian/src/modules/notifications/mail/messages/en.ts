@@ -37,6 +37,7 @@ export const en = {
   'subject.change.replaced': 'A backup of yours was replaced',
   'subject.change.loosened': 'The conditions of your backup were changed',
   'subject.change.readdressed': 'Your address for warnings was changed',
+  'subject.home': 'The app has a new address: please move your keys',
   'subject.yearly': 'Your yearly check of your backup',
   'subject.rehearsal': 'Your memorable information was tested',
   'subject.code': '{code} is your confirmation code',
@@ -113,6 +114,9 @@ export const en = {
     'Your guardians at {federation}, their addresses or their rules have changed. These are your guardians now:',
   'changed.fewer':
     'Unless your conditions ask for more, {now} of them can now approve a claim; it used to take {before}.',
+  'changed.address': 'If the Wardkeep app asks for a guardian’s address, type this one into it: {address}',
+  'changed.papers':
+    'Your recovery kit and letters still work, but print new ones when you can. Your heirs also get the new addresses, if you gave their email address. Their email does not name you.',
   'changed.others':
     'Someone gave your email address to the guardians of {federation}, so that they can reach you. The guardians, their addresses or their rules have changed. You can now reach them here:',
   'others.certified':
@@ -163,6 +167,11 @@ export const en = {
     'On {date}, a device with your Wardkeep key removed this email address from one or more of your backups at {federation}. Warnings about them stop coming here {heirs} days after that.',
   'change.more':
     'This is in addition to the change in the previous email. More changes of this kind may have followed on the same day, so please check each backup.',
+  home: 'Your guardians at {federation} have agreed on a new address for the Wardkeep app: {url}\nIt is run by {holder}, who could read what you type there.\n\nThis changes nothing about your backup. But the Wardkeep keys with which you stop a false claim are still where you used the app before, so please move them. If you use Wardkeep only inside a wallet or on the command line, there is nothing to move.',
+  'home.after':
+    'Then print a new recovery kit, and new letters for your heirs. If the earlier page no longer opens, import your key file instead, or recover your backup at the new address.',
+  'link.no-home':
+    'This link opens a guardian’s own page, because the guardians have not yet agreed where the Wardkeep app is published. Type no secret words there. For anything that the page cannot do, call a guardian.',
   yearly:
     'You saved a backup with the guardians of {federation} over a year ago. Please take two minutes, and open this page or your wallet on the device that holds it:',
   'yearly.off': 'To turn off this yearly email, open the link below. You will still get every warning.',
@@ -174,6 +183,8 @@ export const en = {
   'when.checked': 'This was the situation on {since}.',
   'when.changed': 'The change was recorded on {since}.',
 
+  'act.no-keys':
+    'If that page does not have your keys, open Wardkeep as you did before, from its icon or at the address on your recovery kit, and stop the claim there, which takes no secret words.',
   'act.blocked':
     'Stopping it there may not be enough: your guardians have blocked your device, because they believe that someone else has it. If the claim is not yours, call them today. They can reject the claim and lift the block.',
   'act.blocked.pause': 'Need time to reach your guardians? Pause the claim for a week from any browser:',
@@ -187,6 +198,8 @@ export const en = {
     'If you did not ask for this, call your guardians today and meet them. Only they can correct it. For details, open this page on a device that holds your backup:',
   'act.change':
     'If this was you, there is nothing to do. If not, someone has your device or your key file: call your guardians today, tell them since when, and recover your backup on a new device. Your backups are listed here:',
+  'act.home':
+    '1. Ask two of your guardians whether this address is right. Use contacts that you already have, because anybody can send an email like this one.\n2. Open Wardkeep as you did before, from its icon or at the address on your recovery kit, and export your keys. Type no secret words there.\n3. Import the keys here:',
   'act.yearly':
     '1. Check in. If your guardians do not hear from you for much over a year, your heirs would have to wait twice as long.\n2. Test your memorable information or secret phrase, while you can still choose a new one.\n\nIf you no longer have that device, recover your backup on a new one.',
   'act.will.open':
@@ -219,9 +232,9 @@ export const en = {
   'act.ended':
     'You do not need to do anything about this claim. Warnings about any other still apply. For details, open this page on a device that holds your backup:',
   'act.changed.owner':
-    'Open Wardkeep on the device that holds your backup, and check that these guardians have it. If the page that you use is not listed above, do it today: it will help you to move your Wardkeep keys before it closes. If the device cannot reach them, start a recovery, enter the code from your recovery kit, and give one of the addresses above when asked. If your page no longer opens, go to one of these addresses, and open your key file or recover your backup there. If your Wardkeep keys or your kit are refused, call a guardian.\n\nYour recovery kit and letters still work with these addresses, but print new ones when you can. Your heirs also get the addresses, if you gave their email address. Their email does not name you.',
+    'Open this link on the device that holds your backup. It tells Wardkeep where the guardians are now, so that you can check that they have your backup. On a new device, open it before you use your key file or your recovery kit. If either is refused, call a guardian.',
   'act.changed.others':
-    'Please keep this email. If you have a Wardkeep letter, or get one later, it still works: enter its code first, then one of these addresses if you are asked for one.',
+    'Please keep this email. If you have a Wardkeep letter, or get one later, it still works. Open this link before you enter the letter’s code, because it tells Wardkeep where the guardians are now:',
   'act.others.open': 'If you know that this person is alive, call a guardian now. To learn what happens next, visit:',
   'act.others.ended': 'You do not need to do anything. To learn more about Wardkeep, visit:',
 

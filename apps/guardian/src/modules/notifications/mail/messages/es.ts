@@ -39,6 +39,7 @@ export const es: Messages = {
   'subject.change.replaced': 'Se ha sustituido una de sus copias',
   'subject.change.loosened': 'Han cambiado las condiciones de su copia',
   'subject.change.readdressed': 'Ha cambiado su dirección de avisos',
+  'subject.home': 'La aplicación tiene otra dirección: traslade sus claves',
   'subject.yearly': 'La revisión anual de su copia',
   'subject.rehearsal': 'Se ha puesto a prueba su información memorable',
   'subject.code': '{code} es su código de confirmación',
@@ -116,6 +117,9 @@ export const es: Messages = {
   'changed.owner': 'Sus guardianes de {federation}, sus direcciones o sus reglas han cambiado. Ahora son estos:',
   'changed.fewer':
     'Salvo que sus condiciones exijan más, ahora basta con {now} de ellos para aprobar una solicitud; antes hacían falta {before}.',
+  'changed.address': 'Si la aplicación Wardkeep le pide la dirección de un guardián, escriba en ella esta: {address}',
+  'changed.papers':
+    'Su kit de recuperación y sus cartas siguen funcionando, pero imprímalos de nuevo cuando pueda. Sus herederos también reciben las nuevas direcciones, si usted indicó su correo. En su mensaje no aparece el nombre de usted.',
   'changed.others':
     'Alguien dio su dirección de correo a los guardianes de {federation} para que puedan contactar con usted. Los guardianes, sus direcciones o sus reglas han cambiado. Estos son sus datos actuales:',
   'others.certified':
@@ -167,6 +171,11 @@ export const es: Messages = {
     'El {date}, un dispositivo con su clave de Wardkeep quitó esta dirección de correo de una o varias de sus copias en {federation}. Sus avisos dejarán de llegar aquí {heirs} días después.',
   'change.more':
     'Esto se suma al cambio del correo anterior. Puede haber habido más cambios de este tipo ese mismo día, así que revise cada copia.',
+  home: 'Sus guardianes de {federation} han acordado una nueva dirección para la aplicación Wardkeep: {url}\nLa gestiona {holder}, que podría leer lo que usted escriba en ella.\n\nEsto no cambia nada en su copia. Pero las claves de Wardkeep con las que usted detiene una solicitud falsa siguen donde usaba antes la aplicación, así que trasládelas. Si solo usa Wardkeep dentro de un monedero o en la línea de comandos, no hay nada que trasladar.',
+  'home.after':
+    'Después, imprima un nuevo kit de recuperación y nuevas cartas para sus herederos. Si la página anterior ya no se abre, importe su archivo de claves o recupere su copia en la nueva dirección.',
+  'link.no-home':
+    'Este enlace abre la página de un guardián, porque los guardianes aún no han acordado dónde se publica la aplicación Wardkeep. No escriba en ella palabras secretas. Para lo que esa página no pueda hacer, llame a un guardián.',
   yearly:
     'Hace más de un año guardó una copia con los guardianes de {federation}. Dedique dos minutos a abrir esta página, o su monedero, en el dispositivo que la tiene:',
   'yearly.off': 'Para desactivar este correo anual, abra el enlace siguiente. Seguirá recibiendo todos los avisos.',
@@ -178,6 +187,8 @@ export const es: Messages = {
   'when.checked': 'Esta era la situación el {since}.',
   'when.changed': 'El cambio se registró el {since}.',
 
+  'act.no-keys':
+    'Si esa página no tiene sus claves, abra Wardkeep como lo hacía antes, desde su icono o en la dirección de su kit de recuperación, y detenga allí la solicitud, para lo que no hacen falta palabras secretas.',
   'act.blocked':
     'Puede que no baste con detenerla ahí: sus guardianes han bloqueado su dispositivo porque creen que lo tiene otra persona. Si la solicitud no es suya, llámelos hoy. Pueden rechazarla y levantar el bloqueo.',
   'act.blocked.pause':
@@ -194,6 +205,8 @@ export const es: Messages = {
     'Si usted no lo ha pedido, llame hoy a sus guardianes y reúnase con ellos. Solo ellos pueden corregirlo. Para ver los detalles, abra esta página en un dispositivo que tenga su copia:',
   'act.change':
     'Si fue usted, no tiene que hacer nada. Si no, alguien tiene su dispositivo o su archivo de claves: llame hoy a sus guardianes, dígales desde cuándo y recupere su copia en un dispositivo nuevo. Sus copias aparecen aquí:',
+  'act.home':
+    '1. Pregunte a dos de sus guardianes si esta dirección es correcta. Use los contactos que ya tiene, porque cualquiera puede enviar un correo como este.\n2. Abra Wardkeep como lo hacía antes, desde su icono o en la dirección de su kit de recuperación, y exporte sus claves. No escriba allí palabras secretas.\n3. Importe las claves aquí:',
   'act.yearly':
     '1. Confirme que sigue aquí. Si sus guardianes pasan bastante más de un año sin noticias suyas, sus herederos tendrían que esperar el doble.\n2. Ponga a prueba su información memorable o su frase secreta, mientras aún puede elegir otra.\n\nSi ya no tiene ese dispositivo, recupere su copia en uno nuevo.',
   'act.will.open':
@@ -227,9 +240,9 @@ export const es: Messages = {
   'act.ended':
     'No tiene que hacer nada respecto a esta solicitud. Los avisos sobre cualquier otra siguen vigentes. Para ver los detalles, abra esta página en un dispositivo que tenga su copia:',
   'act.changed.owner':
-    'Abra Wardkeep en el dispositivo que tiene su copia y compruebe que estos guardianes la conservan. Si la página que usa no aparece arriba, hágalo hoy: le ayudará a trasladar sus claves de Wardkeep antes de cerrar. Si el dispositivo no logra conectar, inicie una recuperación, escriba el código de su kit de recuperación e indique una de estas direcciones cuando se le pida. Si su página ya no se abre, vaya a una de ellas y abra allí su archivo de claves o recupere su copia. Si se rechazan sus claves o su kit, llame a un guardián.\n\nSu kit y sus cartas siguen funcionando con estas direcciones, pero imprímalos de nuevo cuando pueda. Sus herederos también reciben las direcciones, si usted indicó su correo. En su mensaje no aparece el nombre de usted.',
+    'Abra este enlace en el dispositivo que tiene su copia. Le indica a Wardkeep dónde están ahora los guardianes, para que usted compruebe que la conservan. En un dispositivo nuevo, ábralo antes de usar su archivo de claves o su kit de recuperación. Si se rechaza alguno de los dos, llame a un guardián.',
   'act.changed.others':
-    'Guarde este correo. Si tiene una carta de Wardkeep, o la recibe más adelante, sigue siendo válida: escriba primero su código y, si se le pide, una de estas direcciones.',
+    'Guarde este correo. Si tiene una carta de Wardkeep, o la recibe más adelante, sigue siendo válida. Abra este enlace antes de escribir el código de la carta, porque le indica a Wardkeep dónde están ahora los guardianes:',
   'act.others.open':
     'Si sabe que esa persona vive, llame ahora a un guardián. Para saber qué ocurre a continuación, visite:',
   'act.others.ended': 'No tiene que hacer nada. Para saber más sobre Wardkeep, visite:',

@@ -3,7 +3,6 @@ import { fromUtf8, utf8 } from '@wardkeep/crypto/internal';
 import { isReached } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { Clock } from '../../../../platform/clock/clock.js';
-import { NodeConfig } from '../../../../platform/config/node-config.js';
 import { Database } from '../../../../platform/database/index.js';
 import { type Delivery, OutboxService } from '../../../../platform/outbox/outbox.service.js';
 import { SettingsRepository } from '../../../../platform/settings/settings.repository.js';
@@ -13,10 +12,10 @@ import { WindingDownService } from '../../../federation/winding-down/winding-dow
 import { FederationService } from '../../../membership/federation.service.js';
 import { AgreedClockService } from '../../../peers/agreed-clock.service.js';
 import { ReadinessGuardService } from '../../../peers/readiness-guard.service.js';
-import { GuardianChangeService } from '../../queue/guardian-change.service.js';
 import { NotificationRepository } from '../../queue/notification.repository.js';
 import { RecipientsService } from '../../queue/recipients.service.js';
 import { MailQueueService } from '../mail-queue.service.js';
+import { MailSenderService } from '../mail-sender.service.js';
 import { renderYearly } from '../owner-templates.js';
 import { type SingleMail, SingleMailService } from '../single/single-mail.service.js';
 import { offPageOf, unsubscribeHeaders } from './unsubscribe-headers.js';
@@ -39,7 +38,6 @@ const yearlyMail = (to: string): SingleMail => ({ subjectId: SUBJECT, to, topics
 @Injectable()
 export class YearlyMailService {
   constructor(
-    private readonly config: NodeConfig,
     private readonly database: Database,
     private readonly clock: Clock,
     private readonly outbox: OutboxService,
@@ -49,7 +47,7 @@ export class YearlyMailService {
     private readonly windingDown: WindingDownService,
     private readonly backups: BackupRepository,
     private readonly people: RecipientsService,
-    private readonly guardians: GuardianChangeService,
+    private readonly sender: MailSenderService,
     private readonly notifications: NotificationRepository,
     private readonly single: SingleMailService,
     private readonly off: YearlyOffService,
@@ -128,16 +126,10 @@ export class YearlyMailService {
     const { sentAt, waitMs } = await this.single.collect(yearlyMail(to), signal);
     if (sentAt !== null && this.#isRecent(sentAt)) return saveSent(sentAt);
     if (waitMs > 0 && !hasWaited) return this.#queue(manifestId, to, waitMs);
-    const membership = await this.federation.current();
-    const [portal, token] = [this.config.file.publicUrl, this.off.tokenOf(policyId)];
-    const written = renderYearly({
-      language,
-      federation: membership.name,
-      portal,
-      guardians: await this.guardians.listAddresses(membership),
-      offLink: offPageOf(portal, token),
-    });
-    const [headers, hidden] = [unsubscribeHeaders(portal, token), { [to]: '[recipient]', [token]: '[link]' }];
+    const sender = await this.sender.get();
+    const [{ ownUrl }, token] = [sender.links, this.off.tokenOf(policyId)];
+    const written = renderYearly({ ...sender, language, offLink: offPageOf(ownUrl, token) });
+    const [headers, hidden] = [unsubscribeHeaders(ownUrl, token), { [to]: '[recipient]', [token]: '[link]' }];
     // A mailbox that does not exist is tried again next year, not next week.
     await this.queues.send('notices', { to, ...written, headers, hidden }, signal);
     await saveSent(this.clock.now());

@@ -1,9 +1,8 @@
 import { expect, it } from '@jest/globals';
 import { buildFederation, guardianAt, nextGeneration } from '@wardkeep/testing';
-import { AnnouncementRepository } from '../../membership/announcement.repository.js';
-import { GuardianChangeService } from './guardian-change.service.js';
+import { AnnouncementRepository } from './announcement.repository.js';
 
-it("mails the address that a restored guardian's newest key announced", async () => {
+it("lists the address that a restored guardian's newest key announced", async () => {
   const before = buildFederation({ guardians: 3 });
   const restored = nextGeneration(before, 1);
   const [former, newest] = [before, restored].map((federation) => guardianAt(federation, 1).announcement.body);
@@ -14,7 +13,6 @@ it("mails the address that a restored guardian's newest key announced", async ()
   const announcements = Object.assign(Object.create(AnnouncementRepository.prototype), {
     find: async (key: string) => (urlsByKey.has(key) ? { body: { urls: urlsByKey.get(key) } } : null),
   });
-  const changes = Object.assign(Object.create(GuardianChangeService.prototype), { announcements });
-  const [first] = await changes.listAddresses(restored.membership);
+  const [first] = await announcements.listAddresses(restored.membership);
   expect(first.urls).toEqual(['https://restored.example']);
 });
