@@ -44,7 +44,7 @@ async function setChannels(stage: Stage, invite: string): Promise<FrozenChannels
   const { key } = (await (await fetch(`${first.url}/v1/push-key`)).json()) as { key: string };
   const owner = { ...ownerNamed('Eklund'), mail: 'eklund@example.org' };
   await enrolOwner(cli, invite, owner, stateOf(stage, 'subscriber'), '--mail', owner.mail);
-  const subscription = { endpoint: `${web}/push`, page: first.url };
+  const subscription = { endpoint: `${web}/push`, guardian: 1 };
   const result = await cli.callLibrary(join(devices, 'subscriber'), 'subscribeToPush', subscription);
   strictEqual(result?.code, undefined, JSON.stringify(result));
   return { ...CHANNEL_PORTS, mail: MAIL, ntfy: NTFY, webhookSecret: secret, pushKey: key, owner };

@@ -130,7 +130,7 @@ export type { ChangePreview, Difference, UnknownReason } from './owner/changes/d
 export { checkSecret, type SecretToCheck } from './secrets/check-secret.js';
 export type { SecretWarning } from './secrets/secret-warning.js';
 export { sendMailCode, type MailCodeSent } from './owner/send-mail-code.js';
-export { subscribeToPush, type PushInput } from './owner/subscribe-to-push.js';
+export { fetchPushKeys, subscribeToPush, type PushInput, type PushKeys } from './owner/subscribe-to-push.js';
 export type { VaultOfShare, VaultShare } from './owner/vault-share/read-vault-share.js';
 export { answerRelease, confirmOwnClaim } from './owner/answers.js';
 export { pendingActsOf, type ActType, type PendingAct } from './owner/acts/pending-acts.js';

@@ -1,30 +1,44 @@
 import { Alert, Button, Group } from '@mantine/core';
 import { Icon, SectionCard } from '@wardkeep/ui';
 import { useQuery } from '@tanstack/react-query';
-import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { PushReach } from './push-guardians.js';
 import { pushQuery } from './push-query.js';
 
-/** Turns on push notifications about claims from the guardian that serves this page, and shows whether they work. */
+const isShort = ({ confirmed, wanted }: PushReach): boolean => confirmed < wanted;
+
+function Reach({ reach }: { readonly reach: PushReach }): React.JSX.Element {
+  const { t } = useTranslation();
+  const { confirmed: count, total, wanted, name } = reach;
+  return (
+    <Alert color={isShort(reach) ? 'yellow' : 'ward'} role="status">
+      {t('push.on', { count, total, name })} {isShort(reach) ? t('push.tooFew', { wanted }) : t('push.enough')}
+    </Alert>
+  );
+}
+
+/** Turns on push notifications about claims, and shows how many guardians can send them. */
 export function PushNotices(): React.JSX.Element | null {
   const { t } = useTranslation();
   const push = useQuery(pushQuery);
-  const [isDenied, setDenied] = useState(false);
   const state = push.isError ? 'failed' : push.data;
   if (state === undefined || state === 'unavailable') return null;
   const turnOn = async (): Promise<void> => {
-    setDenied((await Notification.requestPermission()) !== 'granted');
+    await Notification.requestPermission();
     await push.refetch();
   };
-  const message = state !== 'off' ? state : isDenied ? 'denied' : null;
+  const reach = typeof state === 'string' ? [] : state;
   return (
     <SectionCard title={t('push.title')} text={t('push.text')}>
-      {message === null ? null : (
-        <Alert color={message === 'on' ? 'ward' : 'yellow'} role="status">
-          {t(`push.${message}`)}
+      {state === 'failed' || state === 'denied' ? (
+        <Alert color="yellow" role="status">
+          {t(`push.${state}`)}
         </Alert>
-      )}
-      {state === 'off' || state === 'failed' ? (
+      ) : null}
+      {reach.map((each) => (
+        <Reach key={each.federationId} reach={each} />
+      ))}
+      {typeof state === 'string' || reach.some(isShort) ? (
         <Group>
           <Button
             variant="light"
@@ -32,7 +46,7 @@ export function PushNotices(): React.JSX.Element | null {
             loading={push.isFetching}
             onClick={() => void turnOn()}
           >
-            {t('push.take')}
+            {t(reach.length > 0 ? 'push.again' : 'push.take')}
           </Button>
         </Group>
       ) : null}

@@ -2,7 +2,7 @@ import { type QueryClient, queryOptions } from '@tanstack/react-query';
 
 const RENEW_EVERY_MS = 10 * 60_000;
 
-/** Renews the push subscription, and reports its state. The code is loaded on demand, to keep the first page small. */
+/** Renews the push subscriptions, and reports their state. The code is loaded on demand, to keep the first page small. */
 export const pushQuery = queryOptions({
   queryKey: ['push'],
   queryFn: async () => (await import('./renew-push.js')).renewPush(),
@@ -10,7 +10,7 @@ export const pushQuery = queryOptions({
   retry: false,
 });
 
-/** Renews the subscription after a check-up: every few minutes, and at once after a reshare. `PushNotices` shows a failure. */
+/** Renews the subscriptions after a check-up: every few minutes, and at once after a reshare. `PushNotices` shows a failure. */
 export function renewPushAfterCheckUp(queries: QueryClient, hasMoved: boolean): void {
   if (!('Notification' in window) || Notification.permission !== 'granted') return;
   // A renewal in progress may have read the former guardians.

@@ -1,28 +1,23 @@
-import { decodeBase64url } from '@wardkeep/crypto/internal';
-import { PUSH_KEY_PATH, pushKeyResponse } from '@wardkeep/protocol/internal';
 import { portalClient } from '../device/client.js';
-import { freshEndpoint } from './push-subscription.js';
+import { type PushReach, renewSubscriptions } from './push-guardians.js';
+import { browserScopes } from './push-scopes.js';
 
-/** `unavailable` without the offline copy's service worker; `noGuardian` if this address's guardian holds none of the backups. */
-export type PushState = 'unavailable' | 'off' | 'on' | 'noGuardian';
+/** `off` until the owner has answered the browser's question, and `denied` if she or the browser has refused. */
+export type PushState = 'unavailable' | 'off' | 'denied' | readonly PushReach[];
 
-/** Subscribes again with the guardian that serves this page. The browser's permission records that the owner wants this. */
+/**
+ * Subscribes again with her guardians. The browser's permission records that the owner wants this.
+ *
+ * @throws AggregateError if no guardian has confirmed, so that the next check-up tries again
+ */
 export async function renewPush(): Promise<PushState> {
-  const registration = 'PushManager' in window ? await navigator.serviceWorker.getRegistration() : undefined;
-  if (registration === undefined) return 'unavailable';
-  if (Notification.permission !== 'granted') return 'off';
-  const page = window.location.href;
-  // A guardian that has left may be offline, so it is not asked.
-  const { federations } = await portalClient().overview();
-  const urls = federations.flatMap(({ guardians }) => guardians.flatMap((guardian) => guardian.urls));
-  if (!urls.some((url) => page.startsWith(`${url}/`))) return 'noGuardian';
-  const { key } = pushKeyResponse.parse(await (await fetch(PUSH_KEY_PATH.slice(1))).json());
-  const endpoint = await freshEndpoint(registration.pushManager, Uint8Array.from(decodeBase64url(key)), Date.now());
-  try {
-    await portalClient().subscribeToPush({ endpoint, page });
-  } catch (error) {
-    if (error instanceof Error && 'code' in error && error.code === 'NOT_ENROLLED') return 'noGuardian';
-    throw error;
-  }
-  return 'on';
+  if (!('PushManager' in window && 'Notification' in window && 'serviceWorker' in navigator)) return 'unavailable';
+  if (Notification.permission !== 'granted') return Notification.permission === 'denied' ? 'denied' : 'off';
+  const reach = await renewSubscriptions(portalClient(), browserScopes);
+  if (reach.length > 0 && reach.every(({ confirmed }) => confirmed === 0))
+    throw new AggregateError(
+      reach.flatMap(({ errors }) => errors),
+      'no guardian has confirmed a push subscription',
+    );
+  return reach;
 }

@@ -84,9 +84,10 @@ describe('when a page calls the client in a worker', () => {
   it('runs subscribeToPush, which needs a backup', async () => {
     const { client } = setUp();
     await client.join(invite);
-    await expect(
-      client.subscribeToPush({ endpoint: 'https://push.example/a', page: guardianAt(federation, 1).url }),
-    ).rejects.toThrowCode('NOT_ENROLLED', 'InputError');
+    await expect(client.subscribeToPush({ endpoint: 'https://push.example/a', guardian: 1 })).rejects.toThrowCode(
+      'NOT_ENROLLED',
+      'InputError',
+    );
   });
 
   it('joins a federation, reports progress, and stores the result', async () => {

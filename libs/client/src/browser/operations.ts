@@ -67,6 +67,7 @@ export const OPERATIONS = {
   recordPrinting: shared(3),
   checkIn: shared(2),
   checkInForOwner: shared(2),
+  fetchPushKeys: shared(1),
   subscribeToPush: shared(1),
   sendMailCode: shared(2),
   confirmMail: shared(1),

@@ -37,7 +37,7 @@ export { finishEnrolments } from '../owner/finish-enrolments.js';
 export { listUnfinishedChanges } from '../owner/life-events/unfinished-changes.js';
 export { readPolicy } from '../owner/read-policy.js';
 export { resumeEnrolment } from '../owner/resume-enrolment.js';
-export { subscribeToPush } from '../owner/subscribe-to-push.js';
+export { fetchPushKeys, subscribeToPush } from '../owner/subscribe-to-push.js';
 export { veto, vetoFromWarning } from '../owner/veto.js';
 export { answerRelease, confirmOwnClaim } from '../owner/answers.js';
 export { deviceOverview as overview };

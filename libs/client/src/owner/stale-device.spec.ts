@@ -146,7 +146,7 @@ const OWNER: readonly Row[] = [
   [
     'subscribeToPush',
     'checkUp',
-    (device) => client.subscribeToPush(device, { endpoint: 'https://push.example/a', page: NEWCOMER }),
+    (device) => client.subscribeToPush(device, { endpoint: 'https://push.example/a', guardian: 4 }),
     [],
   ],
   [
@@ -269,6 +269,8 @@ const EXEMPT: readonly OperationName[] = [
   'canEnrolWithoutSpare',
   // Only advice, for a device that has just joined.
   'checkInvite',
+  // Follows a check-up, and `subscribeToPush` rejects a guardian who has left.
+  'fetchPushKeys',
   // move.spec.ts takes these through a reshare.
   'exportMove',
   'importMove',

@@ -4,7 +4,7 @@ import { buildFederation, inMemoryNodes, type Fault, type InMemoryNodes, type Te
 import { memoryStore } from '../core/index.js';
 import { enrolledOwner } from './enrolled-owner.fixture.js';
 import { deviceOf } from '../federation/epoch-transition.fixture.js';
-import { subscribeToPush } from './subscribe-to-push.js';
+import { fetchPushKeys, subscribeToPush } from './subscribe-to-push.js';
 
 const endpoint = 'https://push.example/send/abc';
 
@@ -18,7 +18,19 @@ describe('when a browser subscribes to push messages', () => {
     ({ enrolled } = await enrolledOwner(federation, nodes));
   });
 
-  it('sends the endpoint in a check-up request, only to the guardian that serves the page', async () => {
+  it('fetches each guardian’s key, and has none for one that is down or responds with something else', async () => {
+    const keys: Fault = async ({ url }) => {
+      if (url === `${federation.guardians[0]!.url}/v1/push-key`) return { status: 200, body: { key: 'first' } };
+      if (url.startsWith(federation.guardians[1]!.url)) return { status: 200, body: { key: 7 } };
+      throw new Error('connection refused');
+    };
+    expect(await fetchPushKeys(deviceOf(memoryStore(enrolled), nodes.transport, keys))).toEqual({
+      wanted: 2,
+      guardians: ['first', null, null].map((key, at) => ({ index: at + 1, key })),
+    });
+  });
+
+  it('sends the endpoint in a check-up request, only to the guardian that is named', async () => {
     const asked: string[] = [];
     const listen: Fault = (request, next) => {
       if (request.path === '/v1/owner/check-up') {
@@ -29,19 +41,19 @@ describe('when a browser subscribes to push messages', () => {
     };
     const { url, index } = federation.guardians[1]!;
     const device = deviceOf(memoryStore(enrolled), nodes.transport, listen);
-    expect(await subscribeToPush(device, { endpoint, page: `${url}/#/backups` })).toBe(1);
+    expect(await subscribeToPush(device, { endpoint, guardian: index })).toBe(1);
     expect(asked).toEqual([`${new URL(url).origin} ${String(index)} ${endpoint}`]);
   });
 
   it('throws NOT_ENROLLED if the guardian holds no backup, and so keeps no subscription', async () => {
     const device = deviceOf(memoryStore(enrolled), inMemoryNodes(federation).transport);
-    const asked = subscribeToPush(device, { endpoint, page: federation.guardians[1]!.url });
+    const asked = subscribeToPush(device, { endpoint, guardian: 2 });
     await expect(asked).rejects.toMatchObject({ code: 'NOT_ENROLLED' });
   });
 
-  it('throws NOT_ENROLLED for a page that no guardian serves', async () => {
+  it('throws NOT_ENROLLED for an index that no guardian has', async () => {
     const device = deviceOf(memoryStore(enrolled), nodes.transport);
-    const asked = subscribeToPush(device, { endpoint, page: 'https://elsewhere.example/' });
+    const asked = subscribeToPush(device, { endpoint, guardian: 9 });
     await expect(asked).rejects.toMatchObject({ code: 'NOT_ENROLLED' });
   });
 });
