@@ -44,6 +44,8 @@ it('lets her veto with one newcomer’s warning', async () => {
   await approveOn([last], claim, owner.identity);
   const link = appLinkIn(await waitFor('the warning', () => inbox.warningsFrom(last, MAIL)[0], 60_000));
   expect(link.split('&')[0]).toBe(`${federation.home}/#/backups?claim=${claim.claimId}`);
+  // Before q approvals a claimant is not told of a veto.
+  await approveOn(newcomers.slice(0, 1), claim, owner.identity);
 
   await expect(vetoFromWarning(owner.device, link)).rejects.toThrowCode('TOO_FEW_GUARDIANS');
   await join(owner.device, guardiansIn(link));
