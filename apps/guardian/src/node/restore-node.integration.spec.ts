@@ -9,7 +9,7 @@ import { parseInvite } from '@wardkeep/protocol/internal';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import { FederationService } from '../modules/membership/federation.service.js';
 import { OwnInstanceWorker } from '../modules/federation/instances/own-instance.worker.js';
-import { GuardianChangeService } from '../modules/notifications/queue/guardian-change.service.js';
+import { AnnouncementRepository } from '../modules/membership/announcement.repository.js';
 import { ReadinessGuardService } from '../modules/peers/readiness-guard.service.js';
 import { loadConfig, type NodeConfig } from '../platform/config/node-config.js';
 import type { Tx } from '../platform/database/index.js';
@@ -226,7 +226,7 @@ describe('when a guardian is restored from its share file', () => {
     const { code } = await second.admin('POST', '/invites', { label: 'after the restore' });
     expect(parseInvite(code).guardianUrls).toContain(`http://127.0.0.1:${port}`);
     const [mailed] = await second
-      .get(GuardianChangeService)
+      .get(AnnouncementRepository)
       .listAddresses(await second.get(FederationService).current());
     expect(mailed?.urls).toEqual([`http://127.0.0.1:${port}`]);
   });
