@@ -167,7 +167,10 @@ describe('after a guardian has left and the home has changed', () => {
 
   it('gives the task at the former home, and not at the new one', async () => {
     await atFormerHome.reload();
+    const scope = `./push/${federation.proposal.federationId}/2/`;
+    await atFormerHome.evaluate((at) => navigator.serviceWorker.register('./push-worker.js', { scope: at }), scope);
     const home = await steps.moveToHome(atFormerHome);
+    expect(await atFormerHome.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length)).toBe(0);
     await steps.goToPath(home, '/backups');
     await expect(home.getByText(/3 of 3 guardians/).first()).toBeVisible();
     expect([new URL(home.url()).origin, await steps.leaveTask(home).count()]).toEqual([next, 0]);

@@ -178,11 +178,8 @@ it('lets her veto from one mail after all founders have been replaced, and their
 it('gives her heir the secret from the old letter and one address that he types', async () => {
   await time.pass(200 * DAY);
   await enterPaper('/heirs', papers.letter);
-  await page
-    .getByLabel(/address/)
-    .last()
-    .fill(federation.at(1).url);
-  await steps.clickContinue(page);
+  await page.getByLabel('A guardian’s current web address').fill(federation.at(1).url);
+  await press('Use this address');
   await page.getByRole('checkbox', { name: /matches/ }).check();
   await steps.clickContinue(page);
   await steps.typeHeir(page, BEN);

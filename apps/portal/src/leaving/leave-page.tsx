@@ -76,7 +76,7 @@ function Erased({ federation }: { readonly federation: FederationView }): React.
 interface LeavePageProps {
   readonly mustLeave: (federation: FederationView) => boolean;
   /** Runs after the keys are erased, and before the page says so. */
-  readonly onErased?: () => Promise<void>;
+  readonly onErased: (federationId: string) => Promise<void>;
 }
 
 function Leaving({ federationId, mustLeave, onErased }: LeavePageProps & { readonly federationId: string }) {
@@ -106,7 +106,7 @@ function Leaving({ federationId, mustLeave, onErased }: LeavePageProps & { reado
       }
       forgetLastExport(federationId);
       for (const item of items) if (item.federationId === federationId) forgetEnrolledIdentity(item.backupId);
-      await onErased?.();
+      await onErased(federationId);
     });
   const record = (exported: LastExport): void => {
     keepLastExport(federationId, exported);

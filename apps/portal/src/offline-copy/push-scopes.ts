@@ -32,6 +32,13 @@ export const browserScopes: PushScopes = {
   },
 };
 
+/** Ends one federation's notifications, which would open this address after her keys have left it. */
+export async function stopPush(federationId: string): Promise<void> {
+  if (!('serviceWorker' in navigator)) return;
+  for (const name of await browserScopes.list())
+    if (name.startsWith(`${federationId}/`)) await browserScopes.remove(name);
+}
+
 /** A browser refuses to subscribe a worker that is not active, and `ready` speaks only of the page's own. */
 async function untilActive({ active, waiting, installing }: ServiceWorkerRegistration): Promise<void> {
   const worker = waiting ?? installing;
