@@ -189,6 +189,7 @@ export * from './membership/memory.js';
 export * from './membership/portal/page-policy.js';
 export * from './membership/portal/portal-digest.js';
 export * from './membership/portal/static-site.js';
+export * from './membership/home-proposals.js';
 export * from './membership/preflight.js';
 export * from './membership/propose-config.js';
 export * from './membership/successor-config.js';

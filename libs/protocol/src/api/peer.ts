@@ -13,7 +13,7 @@ import {
   statementIdField,
   timestampField,
 } from '../statements/fields.js';
-import { invite } from '../statements/membership.js';
+import { appHome, invite } from '../statements/membership.js';
 import { MAX_LEFT_BEHIND } from '../statements/reshare.js';
 import { sealedField } from './public.js';
 
@@ -203,10 +203,14 @@ export const helloResponse = z.object({
 });
 export type HelloResponse = z.infer<typeof helloResponse>;
 
+/** The app's home, which travels beside a founding config. Absent if none is proposed. */
+const foundingHome = z.object({ url: appHome.shape.url, holder: appHome.shape.holder }).optional();
+
 /** POST /ceremony/v1/proposal: a config signed by its proposer, with every member's URL announcement. */
 export const proposalBody = z.object({
   config: envelopeTextField,
   announcements: z.array(envelopeTextField).min(1).max(50),
+  home: foundingHome,
 });
 /** POST /ceremony/v1/signatures: the config with the sender's signatures, and in response with the receiver's. */
 export const ceremonySignaturesBody = z.object({ config: envelopeTextField });
@@ -220,6 +224,7 @@ export const preflightResponse = z.object({
   reached: z.array(
     z.object({ index: z.int(), ok: z.boolean(), code: z.string().optional(), clockDifferenceMs: z.int().optional() }),
   ),
+  home: foundingHome,
 });
 export type PreflightResponse = z.infer<typeof preflightResponse>;
 

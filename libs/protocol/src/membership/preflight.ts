@@ -1,6 +1,7 @@
-/** Preflight checks before a config is signed: protocol versions, clocks and connectivity. */
+/** Preflight checks before a config is signed: protocol versions, clocks, connectivity and the app's home. */
 import { LIMITS } from '../limits.js';
 import type { ProposedConfig } from './config.js';
+import { type HomeChoice, isSameHome } from './home-proposals.js';
 
 /** The protocol version of this code. All nodes of a federation must use the same one. */
 export const PROTOCOL_VERSION = 1;
@@ -19,6 +20,8 @@ export interface PeerProbeResult {
 export interface PreflightReport {
   readonly protocolVersion: number;
   readonly reached: readonly PeerProbeResult[];
+  /** The home that the node shows beside the config. */
+  readonly home?: HomeChoice | undefined;
 }
 
 type PreflightCode =
@@ -26,6 +29,8 @@ type PreflightCode =
   | 'NO_REPORT'
   /** The peer uses another protocol version. */
   | 'VERSION_DIFFERS'
+  /** Another founder is shown a different home for the app. */
+  | 'HOME_DIFFERS'
   /** One guardian cannot reach another. */
   | 'PEER_UNREACHABLE'
   /** Two guardians' clocks differ too much. */
@@ -42,21 +47,27 @@ export interface PreflightFailure {
 
 /**
  * Checks that all guardians use the same protocol version, have clocks within 60 s, and reach each other in both
- * directions.
+ * directions. The fingerprint does not cover the app's home, so this also checks that all are shown the same.
  *
  * @param reports - by guardian index
+ * @param home - the home that this node shows
  * @returns every failure; the config may be signed if there is none
  */
 export function findPreflightFailures(
   config: ProposedConfig,
   reports: ReadonlyMap<number, PreflightReport>,
+  home?: HomeChoice,
 ): readonly PreflightFailure[] {
   return config.guardians.flatMap(({ index: from }) => {
     const report = reports.get(from);
     if (report === undefined) {
       return [failure('NO_REPORT', from, from, `guardian ${from} did not respond to the preflight check`)];
     }
-    return [...versionFailures(from, report), ...pairFailures(config, from, report)];
+    return [
+      ...versionFailures(from, report),
+      ...homeFailures(from, report, home),
+      ...pairFailures(config, from, report),
+    ];
   });
 }
 
@@ -64,6 +75,12 @@ function versionFailures(from: number, report: PreflightReport): PreflightFailur
   if (report.protocolVersion === PROTOCOL_VERSION) return [];
   const detail = `guardian ${from} uses protocol version ${report.protocolVersion}, not ${PROTOCOL_VERSION}`;
   return [failure('VERSION_DIFFERS', from, from, detail)];
+}
+
+function homeFailures(from: number, report: PreflightReport, home: HomeChoice | undefined): PreflightFailure[] {
+  if (isSameHome(report.home, home)) return [];
+  const shown = report.home === undefined ? 'no home' : `the home ${report.home.url}, held by ${report.home.holder}`;
+  return [failure('HOME_DIFFERS', from, from, `guardian ${from} is shown ${shown}`)];
 }
 
 function pairFailures(config: ProposedConfig, from: number, report: PreflightReport): PreflightFailure[] {
