@@ -171,6 +171,8 @@ it('creates the first account, and proposes a federation', async () => {
       await press('Add card');
     }
     await page.getByLabel('Federation name').fill('Hill mint');
+    await page.getByLabel('Address of the app').fill(federation.home);
+    await page.getByLabel('Who runs that address').fill('Valley Software');
     await press('Propose to all 3 guardians');
     await expectText('All 3 nodes can reach each other');
   });

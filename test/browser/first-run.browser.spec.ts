@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser } from 'playwright-core';
 import { startWebdav, type StorageServer } from '../e2e/harness/storage-servers.js';
+import { World } from '../e2e/harness/world.js';
 import { describeWith } from '../support/prerequisites.js';
 import { Friend, newestCopy } from './harness/friend.js';
 import {
@@ -29,6 +30,7 @@ let storage: StorageServer;
 const friends: Friend[] = [];
 const reviewer = new Reviewer();
 
+const site = new World();
 const install = (name: string) => Friend.install({ story: 'first-run', browser, root, reviewer, friends }, name);
 
 async function copyToStorage(friend: Friend): Promise<Paper> {
@@ -55,6 +57,7 @@ beforeAll(async () => {
   root = await mkdtemp(join(tmpdir(), 'wardkeep-friends-'));
 });
 afterAll(async () => {
+  await site.close();
   for (const friend of friends) await friend.stop();
   await browser?.close();
   await rm(root, { recursive: true, force: true });
@@ -126,6 +129,8 @@ describeWith(['rclone'], 'when friends start nodes on empty folders and use only
       await chen.choose('Found a federation');
       await ada.addCardOf(chen);
       await ada.field('Federation name').fill('Valley');
+      await ada.field('Address of the app').fill(await site.serveApp());
+      await ada.field('Who runs that address').fill('Valley Software');
       await ada.tap('Back');
       await ada.sees('What you entered is not saved');
       await ada.tap('Propose to all 3 guardians');

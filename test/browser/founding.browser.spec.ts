@@ -1,7 +1,7 @@
 // @tier full
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';
-import { type GuardianNode, World } from '../e2e/harness/index.js';
+import { type GuardianNode, untilHomeIs, World } from '../e2e/harness/index.js';
 import { hold, launchChromium, PASSWORD, passwordOf, Person, Reviewer } from './harness/index.js';
 
 const INDEXES = [1, 2, 3, 4, 5];
@@ -12,6 +12,7 @@ const world = new World({ inProcess: true });
 let nodes: GuardianNode[];
 let tabs: Page[];
 
+let home = '';
 const tabAt = (index: number): Page => {
   const tab = tabs[index];
   if (tab === undefined) throw new RangeError(`no tab ${String(index)}`);
@@ -43,6 +44,7 @@ beforeAll(async () => {
   person = await Person.with(browser, { permissions: ['clipboard-read', 'clipboard-write'] });
   nodes = await Promise.all(INDEXES.map((index) => world.makeNode({ name: `Guardian ${String(index)}` })));
   await Promise.all(nodes.map((node) => node.start()));
+  home = await world.serveApp();
 });
 afterAll(async () => {
   await browser?.close();
@@ -108,12 +110,20 @@ describe('when five operators found a federation in their browsers', () => {
     await first.getByLabel('Approvals needed for a claim').fill('3');
     await first.getByRole('button', { name: 'Propose to all 5 guardians' }).click();
     await expect(first.getByText('Only a trial federation can wait less.')).toBeVisible();
+    await expect(first.getByText('Enter an HTTPS address, such as https://app.example.org.')).toBeVisible();
+    await first.getByLabel('Address of the app').fill(nodes[1]!.url);
+    await first.getByLabel('Who runs that address').fill('Valley Software');
     await first.getByLabel('Make this a trial federation').check();
+    await first.getByRole('button', { name: 'Propose to all 5 guardians' }).click();
+    await expect(first.getByText('That address does not show the app')).toBeVisible();
+    await first.getByLabel('Address of the app').fill(`${home.replace('http://', '')}/`);
     await expect(first.getByText('The owner has 6 hours to veto a claim.')).toBeVisible();
     await first.getByRole('button', { name: 'Propose to all 5 guardians' }).click();
     await all((tab) => expect(tab.getByRole('heading', { name: 'Proposal: Valley mint' })).toBeVisible());
     await all((tab) => expect(tab.getByText('6 hours')).toBeVisible());
     await all((tab) => expect(tab.getByText('For testing only.')).toBeVisible());
+    await all((tab) => expect(tab.getByText(home, { exact: true })).toBeVisible());
+    await all((tab) => expect(tab.getByText('Valley Software could read everything')).toBeVisible());
   });
 
   it('shows that all nodes reach each other, and the same fingerprint on each', async () => {
@@ -136,7 +146,11 @@ describe('when five operators found a federation in their browsers', () => {
     const { proposals } = await nodes[0]!.get('/admin/v1/federation/proposal?preflight=false');
     await nodes[0]!.post('/admin/v1/federation/abandon', { configId: proposals[0].configId });
     const cards = await Promise.all(nodes.map(async (node) => (await node.get('/admin/v1/card')).card));
-    await nodes[0]!.post('/admin/v1/federation/propose', { name: 'Hill mint', cards });
+    await nodes[0]!.post('/admin/v1/federation/propose', {
+      name: 'Hill mint',
+      cards,
+      home: { url: home, holder: 'Valley Software' },
+    });
     await expect(first.getByText('You abandoned “Valley mint”, but')).toBeVisible();
     await all((tab) => expect(tab.getByRole('heading', { name: 'Proposal: Hill mint' })).toBeVisible());
     const choice = second.getByRole('alert', { name: 'There is more than one proposal' });
@@ -168,6 +182,24 @@ describe('when five operators found a federation in their browsers', () => {
     await compare(tabAt(4));
     await hold(tabAt(4), 'Hold to sign');
     await all((tab) => expect(tab.getByText('Hill mint is founded')).toBeVisible());
+  });
+
+  it('has the home in force without another step, and moves it once three guardians have signed', async () => {
+    await untilHomeIs(home, nodes);
+    const next = await world.serveApp();
+    await all((tab) => tab.goto(tab.url().replace(/#.*/, '#/federation')));
+    const first = tabAt(0);
+    await first.getByRole('button', { name: 'Propose another address' }).click();
+    await first.getByLabel('Address of the app').fill(next);
+    await first.getByLabel('Who runs that address').fill('Hill Software');
+    await first.getByRole('button', { name: 'Check and propose' }).click();
+    await expect(tabAt(1).getByText('Hill Software could read everything')).toBeVisible();
+    const reviewer = new Reviewer();
+    await reviewer.look(tabAt(1), 'home-proposal');
+    expect(reviewer.faults).toEqual([]);
+    for (const at of [1, 2]) await hold(tabAt(at), 'Hold to sign this address');
+    await untilHomeIs(next, nodes);
+    await expect(tabAt(4).getByText(home, { exact: true })).toBeHidden();
   });
 
   it('logged no browser error and contacted no external host', () => {

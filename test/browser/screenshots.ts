@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { ROOT, run } from '#scripts/processes.mjs';
-import { agreeOnHome, holdCeremony, RunningFederation, World } from '../e2e/harness/index.js';
+import { holdCeremony, RunningFederation, World } from '../e2e/harness/index.js';
 import { OWNER, SEEDS } from '../playground/sample-people.js';
 import { launchChromium } from './harness/chromium.js';
 import { clickContinue, passWelcome, typeIdentity, typeMemorable } from './harness/portal-steps.js';
@@ -37,8 +37,8 @@ async function foundFederation(world: World): Promise<RunningFederation> {
   const nodes = await Promise.all(GUARDIANS.map((name) => world.makeNode({ name })));
   await Promise.all(nodes.map((node) => node.start()));
   const policies = { openEnrolment: true, recoveryDelaySeconds: 7 * 86_400 };
-  const [proposal, home] = [await holdCeremony(nodes, { policies }), await world.serveApp()];
-  await agreeOnHome(nodes, home);
+  const home = await world.serveApp();
+  const proposal = await holdCeremony(nodes, { policies, home });
   return new RunningFederation(world, nodes, proposal, home);
 }
 

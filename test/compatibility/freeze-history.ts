@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { approveOn } from '../e2e/support/claims/people.js';
-import { agreeOnHome, collectCards, holdCeremony } from '../e2e/harness/ceremony.js';
+import { collectCards, holdCeremony } from '../e2e/harness/ceremony.js';
 import type { GuardianNode } from '../e2e/harness/guardian-node.js';
 import { acceptAll, agreeAll, reshareViewOn, untilStage } from '../e2e/harness/reshares.js';
 import { waitFor } from '../e2e/harness/wait.js';
@@ -44,8 +44,7 @@ export async function makeHistory(stage: Stage): Promise<Omit<ReleaseSet, 'froze
   const { cli, browser, nodes, save } = stage;
   const [first] = nodes as [GuardianNode];
   // A trial federation allows waiting periods of seconds.
-  await holdCeremony(nodes.slice(0, -1), { policies: { trial: true, openEnrolment: false } });
-  await agreeOnHome(nodes.slice(0, -1), stage.home);
+  await holdCeremony(nodes.slice(0, -1), { policies: { trial: true, openEnrolment: false }, home: stage.home });
   await first.post('/admin/v1/operators', { ...OPERATOR, role: 'admin' });
   const invitation = { label: 'for the village', uses: 30, expiresInSeconds: 30 * 86_400 };
   const invite = String((await first.post('/admin/v1/invites', invitation)).code);

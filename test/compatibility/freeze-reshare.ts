@@ -2,7 +2,7 @@
 import { ok } from 'node:assert';
 import { mkdirSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { agreeOnHome, holdCeremony } from '../e2e/harness/ceremony.js';
+import { holdCeremony } from '../e2e/harness/ceremony.js';
 import type { GuardianNode } from '../e2e/harness/guardian-node.js';
 import { freezeAll } from '../e2e/harness/reshares.js';
 import { copiesOf, copyNow, setCopies, startWebdav, waitForCopy } from '../e2e/harness/storage-servers.js';
@@ -11,7 +11,15 @@ import { waitFor } from '../e2e/harness/wait.js';
 import { World } from '../e2e/harness/world.js';
 import { destroy } from '../e2e/support/fire.js';
 import { type CopyStage, startCopies } from './freeze-copies.js';
-import { addNode, enrolOwner, ownerNamed, put, RESHARE_PORT, saveFile, saveFolder } from './freeze-stage.js';
+import {
+  addNode,
+  enrolOwner,
+  ownerNamed,
+  put,
+  RESHARE_PORT,
+  saveFile,
+  saveFolder,
+} from './freeze-stage.js';
 import { Cli, guardianOf, WORKING_FOLDER, workingIn } from './programs.js';
 import type { FrozenGuardian, FrozenReshare } from './release-set.js';
 
@@ -35,8 +43,7 @@ export async function freezeReshare(checkout: string, out: string, home: string)
       await node.init();
       await node.start();
     }
-    await holdCeremony(nodes, { policies: { trial: true } });
-    await agreeOnHome(nodes, home);
+    await holdCeremony(nodes, { policies: { trial: true }, home });
     const { code: invite } = await first.post('/admin/v1/invites', { uses: 1, expiresInSeconds: 86_400 });
     const owner = ownerNamed('Ibarra');
     await enrolOwner(cli, invite, owner, ['--state', cli.newPath()]);

@@ -8,6 +8,7 @@ import { HashRouter } from 'react-router';
 import { watchActivity } from './api/activity.js';
 import { isUnreachable } from './api/request.js';
 import { App } from './app.js';
+import appHome from './messages/app-home.en.json';
 import cases from './messages/cases.en.json';
 import copies from './messages/copies.en.json';
 import general from './messages/en.json';
@@ -43,7 +44,7 @@ async function start(root: HTMLElement): Promise<void> {
   window.history.replaceState(window.history.state, '', repairLink(window.location.href));
   watchActivity(window);
   const messages = await startMessages({
-    en: { ...general, ...cases, ...copies, ...erasures, ...errors, ...restore, ...storage, ...survival },
+    en: { ...general, ...appHome, ...cases, ...copies, ...erasures, ...errors, ...restore, ...storage, ...survival },
     es: mergeMessages(import.meta.glob<MessageFile>(['./messages/es.json', './messages/*.es.json'])),
   });
   createRoot(root).render(

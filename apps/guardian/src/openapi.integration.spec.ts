@@ -6,7 +6,7 @@ import express, { type Response } from 'express';
 import { readFileSync } from 'node:fs';
 import { z } from 'zod';
 import { ALL_ROUTES } from '@wardkeep/operator';
-import { type FederationNode, type NodeFederation, startTestFederation } from './testing/test-federation.js';
+import { type FederationNode, type NodeFederation, startFederationWithHome } from './testing/test-federation.js';
 
 type Schema = Parameters<typeof z.fromJSONSchema>[0];
 interface Operation {
@@ -34,7 +34,7 @@ describe('the OpenAPI document', () => {
       sent.push({ route: `${method} ${path}`, status: this.statusCode, body: JSON.parse(JSON.stringify(body)) });
       return json.call(this, body);
     });
-    federation = await startTestFederation(3);
+    federation = await startFederationWithHome(3);
     node = federation.nodes[0]!;
     document = (await node.call('public', 'GET', '/openapi.json')).body;
     const { paths } = new Validator().resolveRefs({ specification: structuredClone(document) });

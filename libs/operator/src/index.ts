@@ -53,6 +53,7 @@ export * from './monitoring/conditions.js';
 export * from './monitoring/recovery-outlook.js';
 export * from './monitoring/restore-checklist.js';
 export * from './monitoring/software-age.js';
+export * from './offered-home.js';
 export * from './routes/admin.js';
 export * from './routes/all.js';
 export * from './routes/sealed.js';

@@ -4,20 +4,24 @@ import { findFreePort } from '@wardkeep/testing/free-ports';
 import { mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { waitFor, type Answer } from '../harness/index.js';
+import { waitFor, type Answer, World } from '../harness/index.js';
 import { background, mustSucceed, WARDKEEP, wardkeep, wardkeepText, type Background } from '../support/wardkeep.js';
 
 const NAMES = ['Ada', 'Bruno', 'Chen'];
+const world = new World();
 let folder = '';
+let home = '';
 const running: Background[] = [];
 const dir = (index: number): string => join(folder, `guardian-${String(index)}`);
 const card = (index: number): string => join(folder, `card-${String(index)}`);
 
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'wardkeep-founding-'));
+  home = await world.serveApp();
 });
 afterAll(async () => {
   await Promise.all(running.map((node) => node.stop()));
+  await world.close();
   await rm(folder, { recursive: true, force: true });
 });
 
@@ -83,7 +87,10 @@ describe('when three guardians found a federation on the command line', () => {
   });
 
   it('proposes with cards from standard input, and rejects a truncated card file', async () => {
-    const propose = ['federation', 'propose', '--dir', dir(1), '--name', 'Three friends', '--delay', '0', '--trial'];
+    const homeless = ['federation', 'propose', '--dir', dir(1), '--name', 'Three friends', '--delay', '0', '--trial'];
+    const unnamed = await wardkeep([...homeless, '--card-file', card(2), card(3)]);
+    expect(unnamed).toMatchObject({ code: 2, json: { code: 'USAGE' } });
+    const propose = [...homeless, '--home', `${home}/`, '--holder', 'Valley Software'];
     await writeFile(card(4), (await readFile(card(2), 'utf8')).slice(0, -30));
     const cut = await wardkeep([...propose, '--card-file', card(1), card(4), card(3)]);
     expect(cut).toMatchObject({ code: 7, json: { ok: false, code: 'CARD_INVALID' } });
@@ -105,21 +112,33 @@ describe('when three guardians found a federation on the command line', () => {
     expect(await wardkeep(['federation', 'sign', '--dir', dir(2)])).toMatchObject({ code: 2, json: { code: 'USAGE' } });
   });
 
+  it('signs only for a founder who has seen the home, which the fingerprint does not cover', async () => {
+    const sign = ['federation', 'sign', '--dir', dir(2), '--fingerprint', fingerprint.join(' ')];
+    const { code, stderr } = await wardkeepText(sign);
+    expect(code).toBe(2);
+    expect(stderr).toContain(
+      `Valley Software could read what owners type at the app's home: to agree, pass --home ${home}`,
+    );
+    expect((await wardkeep([...sign, '--home', 'app.example'])).json).toMatchObject({ code: 'NOT_CONFIRMED' });
+  });
+
   it('shows the same fingerprint on every node, and seals the config when all have signed', async () => {
     for (const index of [2, 3]) {
       await seesProposal(index);
       const shown = await wardkeep(['federation', 'fingerprint', '--dir', dir(index)]);
       expect(shown.json.fingerprint).toEqual(fingerprint);
-      const args = ['federation', 'sign', '--dir', dir(index), '--fingerprint', fingerprint.join(' ')];
+      const args = ['federation', 'sign', '--dir', dir(index), '--fingerprint', fingerprint.join(' '), '--home', home];
       expect(await wardkeep(args)).toMatchObject({ code: 0, json: { ok: true } });
     }
     for (const index of [1, 2, 3]) {
       const status = await eventually(['guardian', 'status', '--dir', dir(index)], ({ acting }) => acting);
       expect(status).toMatchObject({ sealed: true, acting: true, self: index });
+      await eventually(['federation', 'home', '--dir', dir(index)], ({ inForce }) => inForce?.url === home);
     }
     const shown = await wardkeepText(['federation', 'show', '--dir', dir(2)]);
     expect(shown.stdout).toContain('Three friends: 3 guardians');
     expect(shown.stdout).toContain('Recovery threshold: 2 of 3 shares');
+    expect(shown.stdout).toContain(`The app's home: ${home}`);
   });
 
   async function seesProposal(index: number): Promise<void> {
@@ -150,6 +169,15 @@ describe('when a federation is founded', () => {
     expect(code).toBe(0);
     expect(stdout).toMatch(/^wk1[a-z0-9]+\n$/);
     expect(stderr).toContain('█');
+  });
+
+  it('moves the home once a second guardian has signed its address', async () => {
+    const next = await world.serveApp();
+    const sign = (index: number) => ['federation', 'home', '--dir', dir(index), '--home', next, '--yes'];
+    expect(await mustSucceed(...sign(1), '--holder', 'Hill Software')).toMatchObject({ inForce: { url: home } });
+    await eventually(['federation', 'home', '--dir', dir(2)], ({ task }) => task === 'sign');
+    expect(await mustSucceed(...sign(2))).toMatchObject({ inForce: { url: next, holder: 'Hill Software' } });
+    expect((await mustSucceed('invite', 'create', '--dir', dir(2))).link).toMatch(`${next}/#wk1`);
   });
 
   it('creates and resets operator accounts', async () => {

@@ -1,6 +1,8 @@
-import { type FederationPolicies, LIMITS, type PreflightFailure } from '@wardkeep/protocol/internal';
+import { type FederationPolicies, type HomeChoice, LIMITS, type PreflightFailure } from '@wardkeep/protocol/internal';
 import type { GuardianNode } from './guardian-node.js';
-import { waitFor } from './wait.js';
+import { ignoreCodes, waitFor } from './wait.js';
+
+const HOLDER = 'Valley Software';
 
 /** What a federation is founded with. */
 export interface FoundingPlan {
@@ -8,6 +10,8 @@ export interface FoundingPlan {
   readonly recoverThreshold?: number;
   readonly approvalThreshold?: number;
   readonly policies?: Partial<FederationPolicies>;
+  /** Where the app is served. Without it, the federation issues no invite. */
+  readonly home?: string | undefined;
 }
 
 /** A config in the ceremony, as a node shows it. */
@@ -18,6 +22,7 @@ export interface ShownProposal {
   readonly status: 'proposed' | 'signed' | 'sealed' | 'refused';
   readonly signedBy: readonly number[];
   readonly missing: readonly number[];
+  readonly home?: HomeChoice | null;
 }
 
 /** @returns every node's card, as its operator would send it to the others */
@@ -32,12 +37,13 @@ export async function propose(
   cards: readonly string[],
   plan: FoundingPlan = {},
 ): Promise<ShownProposal> {
-  const { name = 'Valley mint', ...rest } = plan;
+  const { name = 'Valley mint', home: url, ...rest } = plan;
   // No delay unless a test is about it: nobody has a week to wait. Only a trial can wait less.
   const { recoveryDelaySeconds = 0 } = plan.policies ?? {};
   const isTrial = recoveryDelaySeconds < LIMITS.recoveryDelaySeconds;
   const policies = { ...plan.policies, recoveryDelaySeconds, ...(isTrial && { trial: true }) };
-  return node.post('/admin/v1/federation/propose', { ...rest, name, cards, policies });
+  const home = url === undefined ? undefined : { url, holder: HOLDER };
+  return node.post('/admin/v1/federation/propose', { ...rest, name, cards, policies, home });
 }
 
 /** @returns the configs that a node knows of */
@@ -81,7 +87,7 @@ export async function untilPreflightPasses(
 export async function compareAndSign(node: GuardianNode, proposal: ShownProposal): Promise<void> {
   const shown = await untilProposed(node, proposal.configId);
   if (shown.fingerprint.join(' ') !== proposal.fingerprint.join(' ')) throw new Error(`${node.name} shows other words`);
-  await node.post('/admin/v1/federation/sign', { configId: proposal.configId });
+  await node.post('/admin/v1/federation/sign', { configId: proposal.configId, home: shown.home });
 }
 
 /** Waits until nodes know all signatures. */
@@ -104,16 +110,23 @@ export async function holdCeremony(nodes: readonly GuardianNode[], plan: Foundin
   await Promise.all(others.map((node) => compareAndSign(node, proposal)));
   await untilSealed(nodes, proposal.configId);
   await Promise.all(nodes.map((node) => node.untilReady()));
+  if (plan.home !== undefined) await untilHomeIs(plan.home, nodes);
   return proposal;
 }
 
-/** Lets every guardian sign a home, and waits until all know that it is in force. */
-export async function agreeOnHome(nodes: readonly GuardianNode[], url: string): Promise<void> {
-  const sign = async (node: GuardianNode): Promise<boolean> =>
-    (await node.post('/admin/v1/federation/home', { url, holder: 'Valley Software' })).inForce?.url === url;
+/** Waits until nodes know that a home is in force. */
+export async function untilHomeIs(url: string, nodes: readonly GuardianNode[]): Promise<void> {
   const isKnown = async (node: GuardianNode): Promise<boolean> =>
-    (await (await fetch(`http://127.0.0.1:${String(node.plan.publicPort)}/v1/federation`)).text()).includes(url);
-  await Promise.all(nodes.map(sign));
-  const plain = nodes.filter(({ plan }) => plan.tls === undefined);
-  await Promise.all(plain.map((node) => waitFor(`${node.name} to know the home`, () => isKnown(node))));
+    (await node.get('/admin/v1/federation/home')).inForce?.url === url;
+  await Promise.all(nodes.map((node) => waitFor(`${node.name} to know the home`, () => isKnown(node))));
+}
+
+/** Whether a node's program is of a release in which the app has a home. */
+export const knowsHomes = async (node: GuardianNode): Promise<boolean> =>
+  (await node.get('/admin/v1/federation/home').catch(ignoreCodes('NOT_FOUND'))) !== undefined;
+
+/** Lets every guardian sign a home, as after an upgrade or for a move, and waits until all know that it is in force. */
+export async function agreeOnHome(nodes: readonly GuardianNode[], url: string): Promise<void> {
+  for (const node of nodes) await node.post('/admin/v1/federation/home', { url, holder: HOLDER });
+  await untilHomeIs(url, nodes);
 }

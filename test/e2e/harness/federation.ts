@@ -10,7 +10,7 @@ import { decodeBase64url } from '@wardkeep/crypto/internal';
 import { encodeInvite } from '@wardkeep/protocol/internal';
 import { CorruptGuardian } from '../../faults/corrupt-guardian.js';
 import type { LyingProxy } from '../../faults/lying-proxy.js';
-import { agreeOnHome, holdCeremony, type FoundingPlan, type ShownProposal } from './ceremony.js';
+import { holdCeremony, type FoundingPlan, knowsHomes, type ShownProposal } from './ceremony.js';
 import type { GuardianNode } from './guardian-node.js';
 import { World, type NodeChoices } from './world.js';
 
@@ -92,10 +92,9 @@ export class RunningFederation {
       );
       await Promise.all(nodes.map((node) => node.start()));
       const policies = { openEnrolment: true, ...founding.policies };
-      const proposal = await holdCeremony(nodes, { ...founding, policies });
-      const home = await world.serveApp();
-      // Another program may be a release that knows no home.
-      if (program === undefined) await agreeOnHome(nodes, home);
+      const home = founding.home ?? (await world.serveApp());
+      const hasHome = program === undefined || (await knowsHomes(nodes[0]!));
+      const proposal = await holdCeremony(nodes, { ...founding, policies, home: hasHome ? home : undefined });
       return new RunningFederation(world, nodes, proposal, home);
     } catch (error) {
       const logs = world.readLogs().split('\n').slice(-40).join('\n');

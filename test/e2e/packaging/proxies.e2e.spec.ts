@@ -69,7 +69,7 @@ describeWith(['nginx', 'caddy'], 'when guardians run behind the nginx and Caddy 
 
   it('enrols and recovers a backup of the largest size', async () => {
     const nodes = [await guardianBehind('nginx'), await guardianBehind('caddy'), await guardianBehind(null)];
-    await holdCeremony(nodes, { policies: { openEnrolment: true } });
+    await holdCeremony(nodes, { policies: { openEnrolment: true }, home: await world.serveApp() });
     // Encoding and padding make this a payload of 16 MiB.
     const secret = randomBytes(12_300_000);
     await writeFile(world.path('secret'), secret);

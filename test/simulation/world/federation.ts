@@ -3,6 +3,7 @@ import type { Suite } from '@wardkeep/protocol/internal';
 import { Violation } from '../invariants/violation.js';
 import type { FederationHistory } from '../oracle/history.js';
 import { Guardian, type Site } from './guardian.js';
+import { HOME } from './network.js';
 import { cards } from './product.js';
 import { skip, sleep } from './virtual-time.js';
 
@@ -95,10 +96,10 @@ export class Federation {
     for (const guardian of this.guardians) cards.push((await guardian.operate('GET', '/card')).card);
     for (const guardian of hadCopies ? this.guardians : []) await guardian.rememberCopies();
     const [first, ...others] = this.guardians as [Guardian, ...Guardian[]];
-    const proposal = { name: 'Simulated', cards, recoverThreshold: q, policies: { openEnrolment: true } };
+    const proposal = { name: 'Simulated', cards, recoverThreshold: q, policies: { openEnrolment: true }, home: HOME };
     const { configId } = await first.operate('POST', '/federation/propose', proposal);
     await sleep(POLL_MS);
-    for (const guardian of others) await guardian.operate('POST', '/federation/sign', { configId });
+    for (const guardian of others) await guardian.operate('POST', '/federation/sign', { configId, home: HOME });
     for (const guardian of this.guardians) await this.untilReady(guardian);
     this.beginEpoch(this.guardians, { epoch: 1, configId });
   }

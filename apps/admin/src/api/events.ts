@@ -13,6 +13,8 @@ const REFETCH: Readonly<Record<AdminEvent['kind'], readonly string[]>> = {
     'card',
     'configHistory',
     'terms',
+    'home',
+    'invites',
     'reshares',
     'invitation',
     'shareFiles',

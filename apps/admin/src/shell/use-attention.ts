@@ -12,9 +12,10 @@ export function useAttention(role: OperatorRole): { readonly federation: number;
   const ofNewcomer = { isWanted: isAdmin && !status.sealed };
   const reshares = useAdminQuery('reshares', ofMember).data?.reshares ?? [];
   const terms = useAdminQuery('terms', ofMember).data?.proposals ?? [];
+  const homeTasks = Number((useAdminQuery('home', ofMember).data?.task ?? null) !== null);
   const proposals = useAdminQuery('proposals', ofNewcomer).data?.proposals ?? [];
   return {
-    federation: isAdmin && status.sealed ? countFederationTasks(status, reshares, terms) : 0,
+    federation: isAdmin && status.sealed ? countFederationTasks(status, reshares, terms) + homeTasks : 0,
     founding: proposals.filter((proposal) => proposal.status === 'proposed').length,
   };
 }

@@ -58,6 +58,9 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   KEY_FILE_TAKEN: 'Nothing was changed.',
   KEY_FILE_UNUSABLE: 'Nothing was changed. Fix the problem and try again.',
   NOT_SEALED: 'The federation is not sealed yet. Every guardian must run: wardkeep federation sign --dir DIR',
+  HOME_MISSING: 'To name a home, or to sign the proposed one: wardkeep federation home --dir DIR',
+  HOME_HOST_REFUSED: 'The app and the guardians need separate hosts: see docs/operations/federation.md#the-apps-home',
+  HOME_NOT_APP: 'Open the address in a browser. If it shows the app, check that this node can reach it.',
   TERMS_DELAY_TOO_SHORT:
     'Propose a change with longer waits: wardkeep federation change --delay 604800 --inheritance-waiting 2592000',
   TERMS_OUTDATED:

@@ -7,12 +7,22 @@ import { configLines, fingerprintLines, sizeAdviceLines, windingDownLines } from
 import { type NodeConsole, DIR_OPTION, dirField, consoleOf } from '../node/node-console.js';
 import { confirmFingerprint, matchesWords } from '../terminal/confirm.js';
 import type { Terminal } from '../terminal/terminal.js';
+import {
+  addHomeCommand,
+  askHome,
+  confirmHome,
+  HOME_OPTIONS,
+  homeFields,
+  homeLines,
+  homeViewLines,
+} from './home.command.js';
 import { addTermsCommands } from './terms.command.js';
 import { readCards } from '../input/text-input.js';
 
 const PROPOSE_OPTIONS = {
   '--name <name>': 'name of the federation',
   '--card-file <file...>': "guardians' cards in index order, one per line (- for stdin)",
+  ...HOME_OPTIONS,
   '--recover-threshold <t>': 'number of shares needed to reconstruct a key (default: a majority)',
   '--approval-threshold <q>': 'number of approvals that a claim needs (default: the recovery threshold)',
   '--delay <seconds>':
@@ -32,6 +42,7 @@ export function addFederationCommands(program: Command, session: Session): void 
     summary: "propose a federation from the guardians' cards, and sign it as this node",
     help: [
       "First collect every guardian's card (wardkeep guardian card). This node's own card is optional.",
+      "Without --home and --holder it asks for the app's home, and offers the address that came with this build.",
       'Four guardians are recommended, and get 3-of-4 by default. In 2-of-3 and 3-of-5, one corrupt guardian can double the guesses at memorable information.',
     ].join('\n'),
     options: { ...DIR_OPTION, ...PROPOSE_OPTIONS },
@@ -39,6 +50,7 @@ export function addFederationCommands(program: Command, session: Session): void 
       dir: dirField,
       name: z.string(),
       cardFile: z.array(z.string()).min(1),
+      ...homeFields,
       recoverThreshold: wholeNumber(1, 50).optional(),
       approvalThreshold: wholeNumber(1, 50).optional(),
       delay: wholeNumber(0, 366 * 86_400).optional(),
@@ -57,11 +69,16 @@ export function addFederationCommands(program: Command, session: Session): void 
         trial: options.trial,
       };
       const cards = await readCards(options.cardFile, terminal);
-      const body = { name, cards, recoverThreshold, approvalThreshold, policies };
-      const proposal = await consoleOf(options.dir).send('propose', { body });
+      const node = consoleOf(options.dir);
+      const home = await askHome(options, (await node.send('home')).offered, terminal);
+      const body = { name, cards, recoverThreshold, approvalThreshold, policies, home };
+      const proposal = await node.send('propose', { body });
       const next =
         'The proposal was sent. Read the fingerprint to the other guardians; each signs with: wardkeep federation sign --dir DIR';
-      return { json: { proposal }, text: [...configLines(proposal), ...sizeAdviceLines(proposal), '', next] };
+      return {
+        json: { proposal },
+        text: [...configLines(proposal), '', ...proposedHomeLines(proposal), ...sizeAdviceLines(proposal), '', next],
+      };
     },
   });
 
@@ -74,8 +91,14 @@ export function addFederationCommands(program: Command, session: Session): void 
       const node = consoleOf(dir);
       const federation = await node.send('federation');
       if (federation.config !== null) {
-        const text = [...configLines(federation.config), ...windingDownLines(federation.windingDown)];
-        return { json: { ...federation }, text };
+        const home = await node.send('home');
+        const text = [
+          ...configLines(federation.config),
+          '',
+          ...homeViewLines(home),
+          ...windingDownLines(federation.windingDown),
+        ];
+        return { json: { ...federation, home }, text };
       }
       const { proposals } = await listProposals(node, true);
       return { json: { ...federation, proposals }, text: proposalLines(proposals) };
@@ -103,15 +126,23 @@ export function addFederationCommands(program: Command, session: Session): void 
     options: {
       ...DIR_OPTION,
       '--fingerprint <words>': 'the twelve words as another guardian reads them to you, as one argument',
+      '--home <url>': "the app's home that you agree to, which the fingerprint does not cover",
       '--config <id>': 'config id of the proposal; required if there are several',
     },
-    schema: z.strictObject({ dir: dirField, fingerprint: z.string().optional(), config: z.string().optional() }),
-    async run({ options: { dir, fingerprint, config }, terminal }) {
+    schema: z.strictObject({
+      dir: dirField,
+      fingerprint: z.string().optional(),
+      home: z.string().optional(),
+      config: z.string().optional(),
+    }),
+    async run({ options: { dir, fingerprint, home, config }, terminal }) {
       const node = consoleOf(dir);
       const { proposals } = await listProposals(node, true);
       const chosen = chooseProposal(proposals, { fingerprint, configId: config });
-      if (fingerprint === undefined && chosen.status === 'proposed')
-        await confirmFingerprint(proposalLines([chosen]), terminal);
+      if (chosen.status === 'proposed') {
+        if (fingerprint === undefined) await confirmFingerprint(proposalLines([chosen]), terminal);
+        if (fingerprint !== undefined || home !== undefined) await confirmHome(chosen.home, home, terminal);
+      }
       return signed(node, chosen);
     },
   });
@@ -143,6 +174,7 @@ export function addFederationCommands(program: Command, session: Session): void 
   });
 
   addTermsCommands(group, session);
+  addHomeCommand(group, session);
 }
 
 async function askName(terminal: Terminal): Promise<string> {
@@ -150,13 +182,19 @@ async function askName(terminal: Terminal): Promise<string> {
   return terminal.ask('This is irreversible. Type the name of the federation: ');
 }
 
-async function signed(node: NodeConsole, { configId }: ProposalView): Promise<CommandOutcome> {
-  const proposal = await node.send('sign', { body: { configId } });
+async function signed(node: NodeConsole, { configId, home }: ProposalView): Promise<CommandOutcome> {
+  const proposal = await node.send('sign', { body: { configId, home } });
   const { missing, status } = proposal;
   const rest = `Signed. Still missing: guardian ${missing.join(', ')}.`;
   const sealed = `${proposal.name} is sealed: all guardians have signed.`;
-  return { json: { proposal }, text: [status === 'sealed' || missing.length === 0 ? sealed : rest] };
+  return {
+    json: { proposal },
+    text: [...proposedHomeLines(proposal), status === 'sealed' || missing.length === 0 ? sealed : rest],
+  };
 }
+
+const proposedHomeLines = ({ home }: ProposalView): string[] =>
+  home === null ? ['The proposal names no home for the app.'] : homeLines(home);
 
 function proposalLines(proposals: readonly ProposalView[]): string[] {
   const current = proposals.filter(({ status }) => status !== 'refused');
@@ -166,6 +204,8 @@ function proposalLines(proposals: readonly ProposalView[]): string[] {
   return current.flatMap((proposal) => [
     `Proposed by guardian ${String(proposal.proposedBy)}, signed by ${proposal.signedBy.join(', ')}; config ${proposal.configId}`,
     ...configLines(proposal),
+    '',
+    ...proposedHomeLines(proposal),
     ...(proposal.preflight?.failures ?? []).map(({ detail }) => `  not ready: ${detail}`),
     ...sizeAdviceLines(proposal),
     '',

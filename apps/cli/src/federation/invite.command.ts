@@ -1,4 +1,4 @@
-import { type CreatedInvite, type InviteView, newInvite } from '@wardkeep/operator';
+import { type InviteView, newInvite } from '@wardkeep/operator';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { defineCommand, wholeNumber, type Session } from '../command/define-command.js';
@@ -15,6 +15,7 @@ const PAGE_SIZE = 500;
 const CLOSED = {
   'not-guardian': 'This node does not act for a current guardian, so it cannot create or revoke invites.',
   'winding-down': 'The federation is winding down, so invites no longer work.',
+  'no-home': 'The app has no home yet, so nobody can be invited. To name or sign one: wardkeep federation home',
 } as const;
 
 /** Newest first. */
@@ -28,8 +29,6 @@ async function listInvites(node: NodeConsole): Promise<InviteView[]> {
     after = { before: last.createdAt, beforeId: last.inviteId };
   }
 }
-
-const linkLine = ({ link }: CreatedInvite): string => (link === null ? '' : `As a link: ${link}\n`);
 
 /** Goes to stderr also with `--json`, because a script that invites owners needs it as much. */
 async function describeAwaited(node: NodeConsole): Promise<string> {
@@ -67,11 +66,11 @@ export function addInviteCommands(program: Command, session: Session): void {
       const awaited = await describeAwaited(consoleOf(dir));
       const invite = await consoleOf(dir).send('createInvite', { body });
       terminal.err(awaited);
-      if (qr && !isJson) terminal.err(`${qrLines(invite.link ?? invite.code.toUpperCase()).join('\n')}\n`);
+      if (qr && !isJson) terminal.err(`${qrLines(invite.link).join('\n')}\n`);
       terminal.err(
         isJson
           ? ''
-          : `For ${String(invite.uses)} owner(s), until ${formatTime(invite.expiresAt)}; id ${invite.inviteId}.\n${linkLine(invite)}`,
+          : `For ${String(invite.uses)} owner(s), until ${formatTime(invite.expiresAt)}; id ${invite.inviteId}.\nAs a link: ${invite.link}\n`,
       );
       return { json: { ...invite, invite: invite.code }, text: [invite.code] };
     },

@@ -12,7 +12,7 @@ import {
   FederationNode,
   isActing,
   type NodeFederation,
-  startTestFederation,
+  startFederationWithHome,
 } from '../testing/test-federation.js';
 import { backUpNode } from './back-up-node.js';
 import { restoreNode } from './restore-node.js';
@@ -24,7 +24,7 @@ describeOnPostgres('when a guardian is restored to another engine', () => {
 
   beforeAll(async () => {
     server = await sharePostgres();
-    federation = await startTestFederation(3);
+    federation = await startFederationWithHome(3);
     present = federation.nodes[0]!;
   });
   afterAll(async () => {

@@ -22,7 +22,7 @@ import {
   FederationNode,
   isActing,
   type NodeFederation,
-  startTestFederation,
+  startFederationWithHome,
 } from '../testing/test-federation.js';
 import { backUpNode } from './back-up-node.js';
 import { openOwn } from './offline-node.js';
@@ -41,7 +41,7 @@ describe('when a guardian is restored from its share file', () => {
   let other: string;
 
   beforeAll(async () => {
-    federation = await startTestFederation(3);
+    federation = await startFederationWithHome(3);
     [first, second] = federation.nodes as [FederationNode, FederationNode];
     folder = join(first.folder, '..', 'shares');
     await mkdir(folder);

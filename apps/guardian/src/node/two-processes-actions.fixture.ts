@@ -12,6 +12,7 @@ export const COVERED = {
     'moveNode',
     'findPeer',
     'signTerms',
+    'signHome',
     'createInvite',
     'revokeInvite',
     'setMail',

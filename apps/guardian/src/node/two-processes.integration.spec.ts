@@ -25,6 +25,7 @@ import { startMailServer } from '../testing/mail-server.js';
 import { SoftwareAuthenticator } from '../testing/software-authenticator.js';
 import { eventually, type FederationNode, isActing, startTestNodes } from '../testing/test-federation.js';
 import type { NodeFederation } from '../testing/test-federation.js';
+import { startTestHome } from '../testing/test-home.js';
 import { ADMIN_URL, TwoProcesses } from './two-processes.fixture.js';
 import { COVERED, SINGLE_PROCESS } from './two-processes-actions.fixture.js';
 import { decideCases, makeRoom } from './two-processes-cases.fixture.js';
@@ -185,6 +186,15 @@ describeOnPostgres('when requests alternate between two processes of one guardia
       await eventually(async () => (await ada.read('/federation/terms')).proposals.length > 0);
       await ada.act('signTerms', { number: 1, name: 'Renamed', policies });
       expect((await ada.read('/federation')).config.name).toBe('Renamed');
+      const home = await startTestHome();
+      try {
+        await second.admin('POST', '/federation/home', home.choice);
+        await eventually(async () => (await ada.read('/federation/home')).proposals.length > 0);
+        await ada.act('signHome', home.choice);
+      } finally {
+        await home.stop();
+      }
+      expect((await ada.read('/federation/home')).inForce).toEqual(home.choice);
       const { inviteId } = await ada.act('createInvite', {});
       await ada.act('revokeInvite', undefined, { params: [inviteId] });
       expect((await ada.read('/invites')).invites).toMatchObject([{ inviteId, status: 'revoked' }]);

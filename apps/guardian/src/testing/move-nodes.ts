@@ -18,6 +18,7 @@ import { Database } from '../platform/database/index.js';
 import { Keystore } from '../platform/keystore/keystore.js';
 import { listRows } from './tables.js';
 import {
+  agreeOnHome,
   eventually,
   isActing,
   startTestFederation,
@@ -25,6 +26,7 @@ import {
   type FederationNode,
   type NodeFederation,
 } from './test-federation.js';
+import { startTestHome } from './test-home.js';
 
 /** Nodes by index. */
 type Nodes = ReadonlyMap<number, FederationNode>;
@@ -115,7 +117,7 @@ export async function moveNode(node: FederationNode, next: Membership): Promise<
   await node.get(EpochTransitionService).enter(next);
 }
 
-/** Starts three nodes in epoch 2: guardians 1 and 2 have stayed, 3 has left and 4 has joined. */
+/** Starts three nodes in epoch 2: guardians 1 and 2 have stayed, 3 has left and 4 has joined. They have named a home. */
 export async function startMovedFederation(): Promise<NodeFederation> {
   const founded = await startTestFederation(3);
   const joined = await startTestNodes(1);
@@ -134,8 +136,10 @@ export async function startMovedFederation(): Promise<NodeFederation> {
   const nodes = [...after.values()];
   for (const node of nodes) await moveNode(node, next);
   for (const node of nodes) await eventually(() => isActing(node));
+  const home = await startTestHome();
+  await agreeOnHome(home.choice, nodes);
   const stop = async (): Promise<void> => {
-    await Promise.all([founded.stop(), joined.stop()]);
+    await Promise.all([founded.stop(), joined.stop(), home.stop()]);
   };
   return { nodes, stop };
 }

@@ -2,7 +2,9 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Writable } from 'node:stream';
+import type { HomeChoice } from '@wardkeep/protocol/internal';
 import { findFreePort } from '@wardkeep/testing/free-ports';
+import { AppHomeService } from '../modules/federation/app-home/app-home.service.js';
 import { PeerTransport } from '../modules/peers/transport.js';
 import { initNode } from '../node/init-node.js';
 import { type RunningNode, startNode, type StartOverrides } from '../node/start-node.js';
@@ -12,6 +14,7 @@ import type { ListenerName } from '../platform/http/request-context.js';
 import { NodeSeal } from '../platform/keystore/index.js';
 import { createLog } from '../platform/logging/logger.js';
 import { rememberCopies } from './had-copies.js';
+import { startTestHome } from './test-home.js';
 import { type TestResponse, call, type CallOptions } from './test-node.js';
 
 /** Below the test timeout, so that a failure names the condition that was awaited. */
@@ -158,22 +161,52 @@ async function knowsProposal(node: FederationNode): Promise<boolean> {
  * @param count - The number of guardians. Thresholds are a majority.
  * @param overrides - Clock, randomness and log of each node, by position.
  * @param policies - Overrides of the default policies.
+ * @param home - Without one, the federation issues no invite: see {@link startFederationWithHome}.
  */
 export async function startTestFederation(
   count: number,
   overrides: (position: number) => NodeOverrides = () => ({}),
   policies: object = {},
+  home?: HomeChoice,
 ): Promise<NodeFederation> {
   const federation = await startTestNodes(count, overrides);
   const { nodes } = federation;
   const [first, ...others] = nodes as [FederationNode, ...FederationNode[]];
   const cards = await Promise.all(nodes.map(async (node) => (await node.admin<{ card: string }>('GET', '/card')).card));
-  const request = { name: 'Test', cards, policies };
+  const request = { name: 'Test', cards, policies, home };
   const { configId } = await first.admin<{ configId: string }>('POST', '/federation/propose', request);
   for (const node of others) {
     await eventually(() => knowsProposal(node));
-    await node.admin('POST', '/federation/sign', { configId });
+    await node.admin('POST', '/federation/sign', { configId, home });
   }
   for (const node of nodes) await eventually(() => isActing(node));
+  if (home !== undefined) await untilHomeIs(home, nodes);
   return federation;
+}
+
+/** Waits until the nodes know that a home is in force. */
+export async function untilHomeIs({ url }: HomeChoice, nodes: readonly FederationNode[]): Promise<void> {
+  for (const node of nodes)
+    await eventually(async () => (await node.admin('GET', '/federation/home')).inForce?.url === url);
+}
+
+/** Lets the guardians of a running federation sign a home, as after an upgrade. */
+export async function agreeOnHome(home: HomeChoice, nodes: readonly FederationNode[]): Promise<void> {
+  for (const node of nodes) await node.admin('POST', '/federation/home', home);
+  await untilHomeIs(home, nodes);
+}
+
+/** As {@link startTestFederation}, with a home for the app. Its nodes hold one more statement of each founder. */
+export async function startFederationWithHome(
+  count: number,
+  overrides?: (position: number) => NodeOverrides,
+  policies?: object,
+): Promise<NodeFederation> {
+  const home = await startTestHome();
+  const federation = await startTestFederation(count, overrides, policies, home.choice);
+  const { nodes } = federation;
+  // So that no vote arrives in the middle of a test.
+  const countVotes = async (node: FederationNode) => (await node.get(AppHomeService).find())?.proof.length;
+  for (const node of nodes) await eventually(async () => (await countVotes(node)) === count);
+  return { nodes, stop: () => federation.stop().finally(() => home.stop()) };
 }

@@ -1,15 +1,35 @@
 /** The app's home, as a guardian sees and signs it. */
-import { appHome, type ReadonlyView } from '@wardkeep/protocol/internal';
+import { appHome, indexField, type ReadonlyView } from '@wardkeep/protocol/internal';
 import * as z from 'zod';
 
 const { url, holder } = appHome.shape;
 
-/** POST /admin/v1/federation/home */
-export const homeRequest = z.strictObject({ url, holder });
+/** An address, and who runs it. */
+export const homeChoice = z.object({ url, holder });
+
+/** POST /admin/v1/federation/home: proposes a home, or signs another guardian's proposal of the same. */
+export const homeRequest = z.strictObject({
+  /** As people type it: `https://` and a final slash are optional. */
+  url: z.string().max(1000),
+  /** Who runs that address, and so could read what is typed there. */
+  holder,
+});
 export type HomeRequest = z.infer<typeof homeRequest>;
 
+/** GET and POST /admin/v1/federation/home */
 export const homeView = z.object({
+  /** The address that this node's build offers, or null. */
+  offered: z.string().nullable(),
   /** Null until q guardians have signed one. */
-  inForce: z.object({ url, holder }).nullable(),
+  inForce: homeChoice.nullable(),
+  proposals: z.array(
+    homeChoice.extend({
+      signedBy: z.array(indexField),
+      /** Whether this guardian has nothing more to sign for it. */
+      isSigned: z.boolean(),
+    }),
+  ),
+  /** What this guardian is asked to do: `name` the federation's first home, or `sign` a proposal that would move it. */
+  task: z.enum(['name', 'sign']).nullable(),
 });
 export type HomeView = ReadonlyView<z.infer<typeof homeView>>;

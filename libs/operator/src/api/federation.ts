@@ -16,6 +16,7 @@ import {
   timestampField,
   urlField,
 } from '@wardkeep/protocol/internal';
+import { homeChoice, homeRequest } from './app-home.js';
 import { idText } from './id-text.js';
 import { instanceView, newInstanceView } from './instances.js';
 
@@ -68,12 +69,21 @@ export const proposeRequest = z.strictObject({
   /** q; defaults to t. */
   approvalThreshold: z.int().min(1).max(50).optional(),
   policies: proposalPolicies.prefault({}),
+  /** The app's home. A federation that is founded without one issues no invite until its guardians have named one. */
+  home: homeRequest.optional(),
 });
 export type ProposeRequest = z.infer<typeof proposeRequest>;
 
-/** POST /admin/v1/federation/sign, POST /admin/v1/federation/abandon */
+/** POST /admin/v1/federation/abandon */
 export const configChoice = z.strictObject({ configId: statementIdField });
 export type ConfigChoice = z.infer<typeof configChoice>;
+
+/** POST /admin/v1/federation/sign */
+export const signRequest = configChoice.extend({
+  /** The proposal's home, as the operator saw it, because the config's id does not cover it. Null if it has none. */
+  home: homeChoice.nullable().default(null),
+});
+export type SignRequest = z.infer<typeof signRequest>;
 
 /** GET /admin/v1/federation/proposal */
 export const proposalQuery = z.strictObject({ preflight: z.enum(['true', 'false']).default('true') });
@@ -140,6 +150,8 @@ export type ConfigView = ReadonlyView<z.infer<typeof configView>>;
 /** A config in the ceremony. */
 export const proposalView = configView.extend({
   status: z.enum(['proposed', 'signed', 'sealed', 'refused']),
+  /** The app's home, which each founder's node signs once the config is sealed. */
+  home: homeChoice.nullable(),
   /** Index of the guardian who proposed it. */
   proposedBy: indexField,
   proposedAt: timestampField,
@@ -154,7 +166,7 @@ export const proposalView = configView.extend({
       passed: z.boolean(),
       failures: z.array(
         z.object({
-          code: z.enum(['NO_REPORT', 'VERSION_DIFFERS', 'PEER_UNREACHABLE', 'CLOCK_DIFFERS']),
+          code: z.enum(['NO_REPORT', 'VERSION_DIFFERS', 'HOME_DIFFERS', 'PEER_UNREACHABLE', 'CLOCK_DIFFERS']),
           /** The reporting guardian. `to` is the guardian reported on. */
           from: indexField,
           to: indexField,

@@ -57,8 +57,8 @@ export type InviteView = ReadonlyView<z.infer<typeof inviteView>>;
 export const invitesResponse = z.object({
   invites: z.array(inviteView),
   /** Why this node creates no invites; null if it does. `not-guardian`: it has left, was replaced or has yet to join. */
-  closedBy: z.enum(['not-guardian', 'winding-down']).nullable(),
-  /** Null with `closedBy`, and once the federation admits new owners. Until then an invite serves only those who are enrolled, and their heirs. */
+  closedBy: z.enum(['not-guardian', 'winding-down', 'no-home']).nullable(),
+  /** Null on a node that will never invite, and once the federation admits new owners. Until then an invite serves only those who are enrolled, and their heirs. */
   awaitedCopies: z
     .object({
       /** How many more guardians must have a counted copy. */
@@ -73,7 +73,7 @@ export type AwaitedCopies = NonNullable<InvitesResponse['awaitedCopies']>;
 /** The response to POST /admin/v1/invites. The code is returned only here. */
 export const createdInvite = inviteView.extend({
   code: z.string(),
-  /** Opens this guardian's portal with the invite; null if the node has no https address or serves no portal. */
-  link: z.string().nullable(),
+  /** Opens the app at its home, with the invite. */
+  link: z.string(),
 });
 export type CreatedInvite = ReadonlyView<z.infer<typeof createdInvite>>;

@@ -1,7 +1,7 @@
 /** Admin routes for founding a federation, its terms and its invites. */
 import * as z from 'zod';
-import { homeRequest, homeView } from '../api/app-home.js';
 import { ADMIN, inviteIdField, type RouteTable, VIEWER } from '@wardkeep/protocol/internal';
+import { homeRequest, homeView } from '../api/app-home.js';
 import {
   configChoice,
   configHistoryResponse,
@@ -10,6 +10,7 @@ import {
   proposalsResponse,
   proposalView,
   proposeRequest,
+  signRequest,
   termsRequest,
   termsResponse,
   urlsRequest,
@@ -56,7 +57,7 @@ export const ADMIN_FEDERATION_API = {
     path: '/admin/v1/federation/sign',
     summary: 'Sign a founding proposal',
     access: ADMIN,
-    body: configChoice,
+    body: signRequest,
     response: proposalView,
   },
   abandon: {
@@ -105,6 +106,13 @@ export const ADMIN_FEDERATION_API = {
     access: ADMIN,
     body: termsRequest,
     response: termsResponse,
+  },
+  home: {
+    method: 'GET',
+    path: '/admin/v1/federation/home',
+    summary: 'Get the app’s home, and the proposed ones',
+    access: VIEWER,
+    response: homeView,
   },
   signHome: {
     method: 'POST',

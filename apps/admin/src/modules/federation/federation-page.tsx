@@ -6,6 +6,7 @@ import { Fact } from '../../shell/facts.js';
 import { Loading } from '../../shell/loading.js';
 import { ReshareSection } from '../reshare/reshare-notices.js';
 import { SuiteSection } from '../reshare/suite-section.js';
+import { HomeSection } from './app-home/home-section.js';
 import { ConfigFacts } from './config-facts.js';
 import { findSelf, isOutOfService } from './find-self.js';
 import { InactiveNotice } from './inactive-notice.js';
@@ -103,6 +104,7 @@ export default function FederationPage(): React.JSX.Element {
             <Text fw={600}>{t('federation.fingerprint')}</Text>
             <PublicWords kind="fingerprint" words={found.config.fingerprint} label={t('federation.fingerprint')} />
           </SectionCard>
+          <HomeSection config={found.config} isAdmin={maySign} />
           <SuiteSection config={found.config} isAdmin={isAdmin} />
           <ReshareSection />
           <TermsSection config={found.config} isAdmin={maySign} />

@@ -5,6 +5,7 @@ import { useTranslation } from 'react-i18next';
 import { useMe } from '../../api/queries.js';
 import { useAction } from '../../api/use-action.js';
 import { ConfirmButton } from '../../shell/confirm-button.js';
+import { HomeFacts } from './app-home/home-fields.js';
 import { ConfigFacts } from './config-facts.js';
 import { ConfirmFingerprint } from './confirm-fingerprint.js';
 import { guardianName } from './find-self.js';
@@ -87,7 +88,7 @@ export function ProposalPanel({ proposal }: Props): React.JSX.Element {
   const refetch = ['proposals', 'federation', 'card'];
   const sign = useAction('sign', { refetch, done: t('signing.done') });
   const abandon = useAction('abandon', { refetch });
-  const body = { configId: proposal.configId };
+  const { configId, home } = proposal;
   return (
     <>
       <SectionCard
@@ -96,6 +97,9 @@ export function ProposalPanel({ proposal }: Props): React.JSX.Element {
       >
         <OldCardsNotice config={proposal} />
         <ConfigFacts config={proposal} />
+      </SectionCard>
+      <SectionCard title={t('appHome.title')} text={t(home === null ? 'appHome.noneProposed' : 'appHome.foundingText')}>
+        {home === null ? null : <HomeFacts home={home} />}
       </SectionCard>
       {proposal.status === 'proposed' || proposal.preflight !== null ? (
         <SectionCard title={t('preflight.title')} text={t('preflight.text')}>
@@ -107,7 +111,11 @@ export function ProposalPanel({ proposal }: Props): React.JSX.Element {
       </SectionCard>
       {proposal.status === 'proposed' && isAdmin ? (
         <SectionCard title={t('signing.own')} text={t('signing.ownText')}>
-          <ConfirmFingerprint label={t('signing.sign')} action={sign} onConfirm={() => sign.mutate({ body })} />
+          <ConfirmFingerprint
+            label={t('signing.sign')}
+            action={sign}
+            onConfirm={() => sign.mutate({ body: { configId, home } })}
+          />
         </SectionCard>
       ) : null}
       <SectionCard title={t('signing.title')} text={t('signing.text')}>
@@ -119,7 +127,7 @@ export function ProposalPanel({ proposal }: Props): React.JSX.Element {
             question={t('proposal.abandonAsk')}
             yes={t('proposal.abandonYes')}
             loading={abandon.isPending}
-            onYes={() => abandon.mutate({ body })}
+            onYes={() => abandon.mutate({ body: { configId } })}
           />
         ) : null}
       </SectionCard>

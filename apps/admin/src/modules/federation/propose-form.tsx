@@ -1,17 +1,18 @@
 import { Alert, Button, Checkbox, Stack } from '@mantine/core';
 import { useForm } from '@mantine/form';
-import { type AdminBody, proposeRequest } from '@wardkeep/operator';
-import { FederationSize, LIMITS } from '@wardkeep/protocol/internal';
+import { type AdminBody, OFFERED_HOME, proposeRequest } from '@wardkeep/operator';
+import { FederationSize, type HomeChoice, LIMITS } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Icon } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useAction } from '../../api/use-action.js';
 import { validateWith } from '../../api/validate.js';
 import { useSaveOnLeave } from '../../shell/step-forms.js';
+import { homeFaults, HomeFields, homeOf } from './app-home/home-fields.js';
 import { draftOf, type TermsDraft, termsFaults, TermsFields, termsOf } from './terms-fields.js';
 import { ThresholdFields } from './threshold-fields.js';
 import { sizeOf, thresholdsOf, type ThresholdsDraft } from './thresholds.js';
 
-interface Draft extends TermsDraft, ThresholdsDraft {
+interface Draft extends TermsDraft, ThresholdsDraft, HomeChoice {
   /** Trial mode can be set only at founding. */
   readonly isTrial: boolean;
 }
@@ -30,6 +31,7 @@ export function ProposeForm(props: { readonly cards: readonly string[] }): React
       policies: { ...policies, ...(draft.isTrial && { trial: true }) },
       ...thresholdsOf(draft, usual),
       cards: props.cards,
+      home: homeOf(draft),
     };
   };
   const form = useForm<Draft>({
@@ -38,8 +40,10 @@ export function ProposeForm(props: { readonly cards: readonly string[] }): React
       recoverThreshold: null,
       approvalThreshold: null,
       isTrial: false,
+      url: OFFERED_HOME,
+      holder: '',
     },
-    validate: (draft) => termsFaults(validate(requestOf(draft))),
+    validate: (draft) => ({ ...termsFaults(validate(requestOf(draft))), ...homeFaults(draft) }),
   });
   const propose = useAction('propose', { refetch: ['proposals', 'card'], done: t('propose.done') });
   // Only its own button makes a proposal.
@@ -62,6 +66,7 @@ export function ProposeForm(props: { readonly cards: readonly string[] }): React
             inputProps={(name) => form.getInputProps(name)}
           />
         </TermsFields>
+        <HomeFields inputProps={(name) => form.getInputProps(name)} />
         <Checkbox
           label={t('propose.trial')}
           description={t('propose.trialHint')}

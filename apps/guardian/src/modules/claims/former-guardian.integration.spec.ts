@@ -42,7 +42,7 @@ describeOnBothEngines('when a guardian has left', (databases) => {
 
   it('says that it creates no invites', async () => {
     const invites = node.get(InvitesService);
-    expect(await invites.findClosure()).toBeNull();
+    expect(await invites.findClosure()).toBe('no-home');
     await leave();
     expect(await invites.findClosure()).toBe('not-guardian');
   });

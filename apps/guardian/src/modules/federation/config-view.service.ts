@@ -16,6 +16,7 @@ import { AnnouncementRepository } from '../membership/announcement.repository.js
 import { ConfigRepository, type StoredConfig } from '../membership/config.repository.js';
 import { FederationService } from '../membership/federation.service.js';
 import { OwnCardService } from '../membership/own-card.service.js';
+import { FoundingHomeRepository } from './app-home/founding-home.repository.js';
 import { PreflightService } from './ceremony/preflight.service.js';
 
 /** Unauthenticated clients can send proposals, so only this many get a preflight. */
@@ -30,6 +31,7 @@ export class ConfigViewService {
     private readonly configs: ConfigRepository,
     private readonly preflight: PreflightService,
     private readonly announcements: AnnouncementRepository,
+    private readonly homes: FoundingHomeRepository,
   ) {}
 
   /** @returns Every config of the chain, newest first. */
@@ -54,12 +56,14 @@ export class ConfigViewService {
   }
 
   async viewProposal(stored: StoredConfig, withPreflight = false): Promise<ProposalView> {
-    const failures = withPreflight ? await this.preflight.run(stored.config) : null;
+    const home = await this.homes.find(stored.config.id);
+    const failures = withPreflight ? await this.preflight.run(stored.config, home) : null;
     const { config, status, proposedAt, signedAt, sealedAt } = stored;
     const signedBy = signersOfConfig(config);
     return {
       ...(await this.view(config)),
       status,
+      home,
       proposedBy: config.statement.body.signer.index,
       proposedAt,
       signedAt,

@@ -11,6 +11,7 @@ import {
   type ProposalQuery,
   type ProposalView,
   type ProposeRequest,
+  type SignRequest,
   type TermsProposalView,
   type TermsRequest,
   type UrlsRequest,
@@ -22,6 +23,7 @@ import { Operator, type OperatorCaller, Route } from '../../platform/http/index.
 import { fromInput } from '../../platform/problem/index.js';
 import { cardResponseOf } from '../membership/card-responses.js';
 import { OwnCardService } from '../membership/own-card.service.js';
+import { parseHome } from './app-home/home-check.service.js';
 import { FoundingService } from './ceremony/founding.service.js';
 import { OwnInstanceWorker } from './instances/own-instance.worker.js';
 import { FederationStatusService } from './federation-status.service.js';
@@ -94,12 +96,13 @@ export class FederationAdminController {
     const q = request.approvalThreshold ?? t;
     const { name, policies } = request;
     const proposal = { name, recoverThreshold: t, approvalThreshold: q, policies };
-    return this.configs.viewProposal(await this.founding.propose(operator, proposal, bundles));
+    const home = request.home === undefined ? null : await parseHome(request.home);
+    return this.configs.viewProposal(await this.founding.propose(operator, proposal, bundles, home));
   }
 
   @Route(ADMIN_API.sign)
-  async sign(@Operator() operator: OperatorCaller, @Body() choice: ConfigChoice): Promise<ProposalView> {
-    return this.configs.viewProposal(await this.founding.sign(operator, choice.configId));
+  async sign(@Operator() operator: OperatorCaller, @Body() { configId, home }: SignRequest): Promise<ProposalView> {
+    return this.configs.viewProposal(await this.founding.sign(operator, configId, home));
   }
 
   @Route(ADMIN_API.abandon)

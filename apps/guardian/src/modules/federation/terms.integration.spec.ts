@@ -5,7 +5,7 @@ import { parseInvite } from '@wardkeep/protocol/internal';
 import {
   eventually,
   type FederationNode,
-  startTestFederation,
+  startFederationWithHome,
   type NodeFederation,
 } from '../../testing/test-federation.js';
 
@@ -15,7 +15,7 @@ let second: FederationNode;
 let third: FederationNode;
 
 beforeAll(async () => {
-  federation = await startTestFederation(3);
+  federation = await startFederationWithHome(3);
   [first, second, third] = federation.nodes as [FederationNode, FederationNode, FederationNode];
 });
 afterAll(() => federation.stop());

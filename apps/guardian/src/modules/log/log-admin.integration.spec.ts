@@ -2,13 +2,13 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { decodeBase64url, leafHash, merkleRoot, verifyCheckpoint, utf8 } from '@wardkeep/crypto/internal';
 import { logExportLine, type LogExportLine, membersResponse } from '@wardkeep/operator';
-import { type FederationNode, startTestFederation, type NodeFederation } from '../../testing/test-federation.js';
+import { type FederationNode, startFederationWithHome, type NodeFederation } from '../../testing/test-federation.js';
 
 describe('the log in the admin API', () => {
   let federation: NodeFederation;
   let node: FederationNode;
   beforeAll(async () => {
-    federation = await startTestFederation(3);
+    federation = await startFederationWithHome(3);
     node = federation.nodes[0]!;
     for (let count = 0; count < 3; count++) await node.admin('POST', '/invites', {});
   });

@@ -6,7 +6,7 @@ import {
   eventually,
   type FederationNode,
   type NodeFederation,
-  startTestFederation,
+  startFederationWithHome,
 } from '../../testing/test-federation.js';
 import { OperatorMailService } from '../notifications/mail/operator-mail.service.js';
 import { NodeTaskRegistry } from '../notifications/tasks/node-task-registry.js';
@@ -23,7 +23,7 @@ let inbox: Inbox;
 const look = (): Promise<void> => node.get(Database).write((tx) => node.get(OperatorMailService).begin(tx));
 
 beforeAll(async () => {
-  federation = await startTestFederation(3, () => ({ clock }), { openEnrolment: true });
+  federation = await startFederationWithHome(3, () => ({ clock }), { openEnrolment: true });
   node = federation.nodes[0]!;
   inbox = await startInbox(node);
   await inbox.addNtfy('es');

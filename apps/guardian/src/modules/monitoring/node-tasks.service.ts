@@ -9,6 +9,7 @@ import {
 import type { Membership } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { ErasureService } from '../claims/retention/erasure.service.js';
+import { HomeVoteService } from '../federation/app-home/home-vote.service.js';
 import { TermsService } from '../federation/terms.service.js';
 import { WindingDownService } from '../federation/winding-down/winding-down.service.js';
 import { ConfigRepository } from '../membership/config.repository.js';
@@ -33,6 +34,7 @@ export class NodeTasksService implements OnModuleInit {
     private readonly invitations: InvitationService,
     private readonly reshares: ReshareViewService,
     private readonly terms: TermsService,
+    private readonly homes: HomeVoteService,
     private readonly winding: WindingDownService,
     private readonly conditions: ConditionStateRepository,
     private readonly health: HealthService,
@@ -74,6 +76,10 @@ export class NodeTasksService implements OnModuleInit {
     }
     for (const { number } of listUnsignedTerms(await this.terms.list(), self))
       tasks.push({ kind: 'terms', key: String(number) });
+    const { task, proposals } = await this.homes.show();
+    if (task === 'name') tasks.push({ kind: 'no-home', key: '' });
+    for (const { url, isSigned } of task === 'sign' ? proposals : [])
+      if (!isSigned) tasks.push({ kind: 'home-proposal', key: url });
     if (isWindingDownAsked(await this.winding.describe(membership))) tasks.push({ kind: 'winding-down', key: '' });
     return tasks;
   }

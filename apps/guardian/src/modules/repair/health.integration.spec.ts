@@ -24,7 +24,7 @@ import { checkUp, compareAfter, flipBit, healthOf, intercepting, signedBy, scrub
 import { RepairWorker } from './repair.worker.js';
 import { ScrubWorker } from './scrub.worker.js';
 
-const life = new Lifetime();
+const life = new Lifetime({ hasHome: true });
 let [first, second, third] = [] as unknown as [FederationNode, FederationNode, FederationNode];
 let [ada, ben] = [] as unknown as [Owner, Owner];
 let paths = 0;

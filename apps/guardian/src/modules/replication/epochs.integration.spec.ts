@@ -17,7 +17,7 @@ import {
   eventually,
   type FederationNode,
   isActing,
-  startTestFederation,
+  startFederationWithHome,
   startTestNodes,
   type NodeFederation,
 } from '../../testing/test-federation.js';
@@ -46,7 +46,7 @@ const after = () =>
   ]);
 
 beforeAll(async () => {
-  federation = await startTestFederation(3);
+  federation = await startFederationWithHome(3);
   newcomers = await startTestNodes(1);
   [first, second, third] = federation.nodes as [FederationNode, FederationNode, FederationNode];
   [fourth] = newcomers.nodes as [FederationNode];

@@ -9,7 +9,7 @@ import {
   eventually,
   FederationNode,
   isActing,
-  startTestFederation,
+  startFederationWithHome,
   type NodeFederation,
 } from '../../testing/test-federation.js';
 import { Keystore } from '../../platform/keystore/keystore.js';
@@ -29,7 +29,7 @@ describeOnPostgres('when a guardian runs several processes on PostgreSQL', () =>
     server = await sharePostgres();
     const urls: string[] = [];
     for (const name of ['one', 'two', 'three']) urls.push(await server.createDatabase(name));
-    federation = await startTestFederation(3, (at) => ({ databaseUrl: urls[at]! }));
+    federation = await startFederationWithHome(3, (at) => ({ databaseUrl: urls[at]! }));
 
     // A second process of the first guardian: the same root key and database, a folder and ports of its own.
     const first = federation.nodes[0]!;

@@ -15,7 +15,7 @@ import {
   eventually,
   type FederationNode,
   isActing,
-  startTestFederation,
+  startFederationWithHome,
   type NodeFederation,
 } from '../../testing/test-federation.js';
 import { FederationService } from '../membership/federation.service.js';
@@ -32,7 +32,7 @@ import { SharedStatementService } from './shared-statement.service.js';
 
 /** The epochs under test: how to start each, and the index of its third guardian. */
 const EPOCHS = [
-  { epoch: 1, last: 3, start: () => startTestFederation(3) },
+  { epoch: 1, last: 3, start: () => startFederationWithHome(3) },
   { epoch: 2, last: 4, start: startMovedFederation },
 ];
 

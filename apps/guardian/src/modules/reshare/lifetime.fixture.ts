@@ -5,6 +5,7 @@ import {
   eventually,
   type FederationNode,
   type NodeFederation,
+  startFederationWithHome,
   startTestFederation,
   startTestNodes,
 } from '../../testing/test-federation.js';
@@ -35,11 +36,13 @@ export class Lifetime {
   newcomers: readonly FederationNode[] = [];
   readonly #started: NodeFederation[] = [];
 
-  constructor(private readonly choices: { readonly awaitsCopies?: boolean } = {}) {}
+  constructor(private readonly choices: { readonly awaitsCopies?: boolean; readonly hasHome?: boolean } = {}) {}
 
   /** @param clockOf - The clock of a founder by position, if it is not the shared one. */
   async found(clockOf: (position: number) => Clock = () => this.clock): Promise<void> {
-    const federation = await startTestFederation(3, (at) => ({ ...this.choices, clock: clockOf(at) }), {
+    const { hasHome = false, ...choices } = this.choices;
+    const start = hasHome ? startFederationWithHome : startTestFederation;
+    const federation = await start(3, (at) => ({ ...choices, clock: clockOf(at) }), {
       openEnrolment: true,
     });
     this.#started.push(federation);

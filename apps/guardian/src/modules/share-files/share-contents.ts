@@ -77,6 +77,7 @@ export const SHARED_SETTINGS: Readonly<Record<SettingKind, Place>> = Object.free
   'earlier-copies-listed': 'in the file',
   'erasure-cursor': 'in the file',
   'file-lineage': 'in the file',
+  'founding-home': 'in the file',
   frozen: 'in the file',
   'guardian-card': 'in the file',
   'had-copies': 'in the file',

@@ -33,6 +33,8 @@ export type SettingName =
   | 'erasure-cursor'
   /** The names of the copies and scheduled files that were made from this database. */
   | 'file-lineage'
+  /** The app's home that came with a founding config, by its id, and whether the operator has agreed to it. */
+  | `founding-home/${string}`
   /** The reshare for which this guardian has paused (docs/protocol/reshare.md). */
   | 'frozen'
   /** The node's signed self-description. */

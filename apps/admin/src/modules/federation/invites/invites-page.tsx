@@ -33,6 +33,7 @@ const COLORS: Readonly<Record<InviteView['status'], string>> = {
 const CLOSED = {
   'not-guardian': { title: 'invites.notGuardian', text: 'invites.notGuardianText' },
   'winding-down': { title: 'invites.closed', text: 'invites.closedText' },
+  'no-home': { title: 'appHome.missing', text: 'appHome.missingText' },
 } as const;
 
 /** An invite to show or print. Its code cannot be retrieved later. */
@@ -40,7 +41,7 @@ function InviteSheet(props: { readonly invite: CreatedInvite; readonly onClose: 
   const { t } = useTranslation();
   const format = useFormat();
   const { invite } = props;
-  const shown = invite.link ?? invite.code;
+  const [home] = invite.link.split('/#');
   const config = useFederation().data?.config;
   const self = findSelf(config);
   return (
@@ -60,17 +61,17 @@ function InviteSheet(props: { readonly invite: CreatedInvite; readonly onClose: 
         {t('invites.once')}
       </Alert>
       <Stack align="center" className="ward-card">
-        <QrCode text={invite.link ?? invite.code.toUpperCase()} label={t('invites.qr')} />
+        <QrCode text={invite.link} label={t('invites.qr')} />
         <Text className="ward-mono" size="sm">
-          {shown}
+          {invite.link}
         </Text>
         <div className="ward-no-print">
-          <CopyText text={shown} label={t('invites.copy')} />
+          <CopyText text={invite.link} label={t('invites.copy')} />
         </div>
       </Stack>
       {self === undefined ? null : (
         <Stack gap={4}>
-          <Text>{t(invite.link === null ? 'invites.sheetHow' : 'invites.sheetScan', { url: self.urls[0] ?? '' })}</Text>
+          <Text>{t('invites.sheetScan', { url: home })}</Text>
           <Text c="dimmed">{t('invites.sheetContact', { name: self.name, contact: self.contact })}</Text>
         </Stack>
       )}
@@ -141,7 +142,8 @@ export default function InvitesPage(): React.JSX.Element {
     <Page title={t('invites.title')} text={t('invites.text')}>
       {closedBy === undefined || closedBy === null ? null : (
         <Alert color="orange" icon={<Icon name="info" />} title={t(CLOSED[closedBy].title)}>
-          {t(CLOSED[closedBy].text)}
+          <Text size="sm">{t(CLOSED[closedBy].text)}</Text>
+          {closedBy === 'no-home' ? <Link to="/federation">{t('appHome.goTo')}</Link> : null}
         </Alert>
       )}
       {awaited === null ? null : (

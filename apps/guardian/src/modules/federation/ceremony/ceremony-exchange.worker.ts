@@ -9,6 +9,7 @@ import { PeerRejectedError } from '../../peers/transport.js';
 import { OwnCardService } from '../../membership/own-card.service.js';
 import { verifyProposedConfigCached } from '../../membership/memoized-verifiers.js';
 import { ConfigRepository } from '../../membership/config.repository.js';
+import { FoundingHomeRepository } from '../app-home/founding-home.repository.js';
 import { CeremonyService, proposalOf } from './ceremony.service.js';
 
 const MIN_PAUSE_MS = 1000;
@@ -30,6 +31,7 @@ export class CeremonyExchangeWorker implements OnModuleInit, OnApplicationBootst
     private readonly configs: ConfigRepository,
     private readonly own: OwnCardService,
     private readonly announcements: AnnouncementRepository,
+    private readonly homes: FoundingHomeRepository,
     private readonly nodes: NodeClient,
     @Inject(LOG) private readonly log: Log,
     taskRegistry: TaskRegistry,
@@ -83,7 +85,8 @@ export class CeremonyExchangeWorker implements OnModuleInit, OnApplicationBootst
         .request(urls, CEREMONY_API.signatures, { config: config.statement.text }, options)
         .catch(async (error: unknown) => {
           if (!(error instanceof PeerRejectedError) || error.code !== 'PROPOSAL_NOT_FOUND') throw error;
-          return this.nodes.request(urls, CEREMONY_API.proposal, await proposalOf(config, this.announcements), options);
+          const proposal = await proposalOf(config, this.announcements, this.homes);
+          return this.nodes.request(urls, CEREMONY_API.proposal, proposal, options);
         });
       const other = verifyProposedConfigCached(response.config);
       if (other.id === config.id) await this.ceremony.merge(other);

@@ -13,6 +13,6 @@ export const ceremonyProblem = defineProblems({
   CARD_REPLACED: 409,
   /** The connectivity check between the proposed guardians failed; see `failures`. */
   PREFLIGHT_FAILED: 409,
-  /** The node has no proposed config with this id. */
+  /** The node has no proposed config with this id, or has it with another home. */
   PROPOSAL_NOT_FOUND: 404,
 });

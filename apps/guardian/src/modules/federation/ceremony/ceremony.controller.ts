@@ -26,7 +26,7 @@ export class CeremonyController {
 
   @Route(CEREMONY_API.proposal)
   async propose(@Body() body: z.infer<typeof proposalBody>): Promise<{ config: string }> {
-    const config = await this.ceremony.receive(body.config, body.announcements);
+    const config = await this.ceremony.receive(body.config, body.announcements, body.home ?? null);
     return { config: config.statement.text };
   }
 

@@ -1,5 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import {
+  type HomeChoice,
   mergeConfigSignatures,
   parseEnvelopeOf,
   type ProposedConfig,
@@ -19,6 +20,7 @@ import { ConfigRepository, type StoredConfig } from '../../membership/config.rep
 import { KemKeyService } from '../../peers/kem-key.service.js';
 import { StatementService } from '../../statements/statement.service.js';
 import { FederationService } from '../../membership/federation.service.js';
+import { FoundingHomeRepository } from '../app-home/founding-home.repository.js';
 import { ceremonyProblem } from './ceremony-problems.js';
 
 /** A merge is a compare-and-swap that can lose a race with a concurrent request. */
@@ -42,6 +44,7 @@ export class CeremonyService {
     private readonly federation: FederationService,
     @Inject(LOG) private readonly log: Log,
     private readonly kemKeys: KemKeyService,
+    private readonly homes: FoundingHomeRepository,
   ) {}
 
   onChanged(listener: () => void): void {
@@ -54,12 +57,12 @@ export class CeremonyService {
   }
 
   /**
-   * Accepts a config that another node proposes, with the URL announcements of all its guardians.
+   * Accepts a config that another node proposes, with the URL announcements of all its guardians and the app's home.
    *
    * @returns The config with all signatures known here.
    * @throws ProblemError ALREADY_SEALED, CARD_NOT_INCLUDED, ANNOUNCEMENT_MISSING, or a verification error's code.
    */
-  async receive(text: string, announced: readonly string[]): Promise<ProposedConfig> {
+  async receive(text: string, announced: readonly string[], home: HomeChoice | null): Promise<ProposedConfig> {
     const config = await fromInput(() => verifyProposedConfigCached(text));
     if (!config.guardians.some(({ signingKey }) => signingKey === this.own.key)) {
       throw ceremonyProblem('CARD_NOT_INCLUDED', 'the card of this node is not in the config');
@@ -69,7 +72,7 @@ export class CeremonyService {
       if (announcements.some(({ body }) => body.signer.key === signingKey)) continue;
       throw ceremonyProblem('ANNOUNCEMENT_MISSING', `guardian ${index} has announced no url`);
     }
-    if ((await this.configs.find(config.id)) === null) await this.#store(config, announcements);
+    if ((await this.configs.find(config.id)) === null) await this.#store(config, announcements, home);
     return this.merge(config);
   }
 
@@ -120,7 +123,11 @@ export class CeremonyService {
     return true;
   }
 
-  async #store(config: ProposedConfig, announcements: readonly UrlAnnouncement[]): Promise<void> {
+  async #store(
+    config: ProposedConfig,
+    announcements: readonly UrlAnnouncement[],
+    home: HomeChoice | null,
+  ): Promise<void> {
     const others = await this.configs.list();
     if (others.some(({ status }) => status === 'sealed')) {
       throw ceremonyProblem('ALREADY_SEALED', 'this node is part of a sealed federation');
@@ -129,6 +136,8 @@ export class CeremonyService {
     await this.db.write(async (tx) => {
       const evicted = await this.configs.insert(tx, config, this.clock.now());
       const gone = new Set(evicted.map(({ id }) => id));
+      for (const id of gone) await this.homes.remove(tx, id);
+      await this.homes.insert(tx, config.id, home);
       const kept = others.flatMap((other) => (gone.has(other.config.id) ? [] : [other.config]));
       const needed = keysOf([config, ...kept]).add(this.own.key);
       await this.announcements.remove(
@@ -152,7 +161,12 @@ function readAnnouncement(text: string): UrlAnnouncement {
 }
 
 /** Builds the body of `POST /ceremony/v1/proposal`, which invites another node into a ceremony. */
-export async function proposalOf(config: ProposedConfig, announcements: AnnouncementRepository) {
+export async function proposalOf(
+  config: ProposedConfig,
+  announcements: AnnouncementRepository,
+  homes: FoundingHomeRepository,
+) {
+  const home = await homes.find(config.id);
   const known = await announcements.findAll(config.guardians.map(({ signingKey }) => signingKey));
-  return { config: config.statement.text, announcements: known.map(({ text }) => text) };
+  return { config: config.statement.text, announcements: known.map(({ text }) => text), ...(home && { home }) };
 }

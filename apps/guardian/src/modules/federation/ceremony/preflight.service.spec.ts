@@ -20,7 +20,8 @@ describe('when the probe of a peer is slow', () => {
       },
     };
     const own = { key: config.guardians[0]!.signingKey };
-    const preflight = new PreflightService(own as never, hello as never, {} as never, {} as never, clock, {} as never);
+    const [none, homes] = [{} as never, { find: async () => null } as never];
+    const preflight = new PreflightService(own as never, hello as never, none, none, clock, none, homes);
     const first = preflight.report(config);
     await clock.advance(4000);
     const second = preflight.report(config);

@@ -4,6 +4,7 @@ import {
   CEREMONY_API,
   findPreflightFailures,
   type Guardian,
+  type HomeChoice,
   isBelowFloor,
   LIMITS,
   NODE_API,
@@ -22,6 +23,7 @@ import { HelloClient, HelloError } from '../../peers/hello.client.js';
 import { NodeClient } from '../../peers/node.client.js';
 import { isPeerFailure, PeerRejectedError } from '../../peers/transport.js';
 import { OwnCardService } from '../../membership/own-card.service.js';
+import { FoundingHomeRepository } from '../app-home/founding-home.repository.js';
 import { proposalOf } from './ceremony.service.js';
 import { requireCardsAtFloor } from '../../peers/version-floor.service.js';
 
@@ -41,7 +43,7 @@ type Measured = {
   readonly reached: Promise<PeerProbeResult[]>;
 };
 
-/** Checks connectivity and clocks between every pair of guardians in a proposed config. */
+/** Checks connectivity, clocks and the app's home between every pair of guardians in a proposed config. */
 @Injectable()
 export class PreflightService {
   readonly #measured = lruCache<string, Measured>(MAX_MEASURED);
@@ -53,10 +55,11 @@ export class PreflightService {
     private readonly announcements: AnnouncementRepository,
     private readonly clock: Clock,
     @Inject(LOG) private readonly log: Log,
+    private readonly homes: FoundingHomeRepository,
   ) {}
 
-  /** @returns Every failure that prevents signing the config. */
-  async run(config: ProposedConfig): Promise<readonly PreflightFailure[]> {
+  /** @returns Every failure that prevents signing the config with this home. */
+  async run(config: ProposedConfig, home: HomeChoice | null): Promise<readonly PreflightFailure[]> {
     const reports = await Promise.all(
       config.guardians.map(async (guardian): Promise<readonly [number, PreflightReport | null]> => {
         const isSelf = guardian.signingKey === this.own.key;
@@ -64,7 +67,7 @@ export class PreflightService {
       }),
     );
     const responded = reports.filter((entry): entry is readonly [number, PreflightReport] => entry[1] !== null);
-    return findPreflightFailures(config, new Map(responded));
+    return findPreflightFailures(config, new Map(responded), home ?? undefined);
   }
 
   /**
@@ -107,7 +110,8 @@ export class PreflightService {
       ...(code === undefined ? {} : { code }),
       ...(clockDifferenceMs === undefined ? {} : { clockDifferenceMs }),
     }));
-    return { time: this.clock.now(), protocolVersion: PROTOCOL_VERSION, reached };
+    const home = await this.homes.find(config.id);
+    return { time: this.clock.now(), protocolVersion: PROTOCOL_VERSION, reached, ...(home && { home }) };
   }
 
   #reachAll(config: ProposedConfig): Promise<PeerProbeResult[]> {
@@ -143,7 +147,8 @@ export class PreflightService {
     try {
       return await ask().catch(async (error: unknown) => {
         if (!(error instanceof PeerRejectedError) || error.code !== 'PROPOSAL_NOT_FOUND') throw error;
-        await this.nodes.request(urls, CEREMONY_API.proposal, await proposalOf(config, this.announcements), options);
+        const proposal = await proposalOf(config, this.announcements, this.homes);
+        await this.nodes.request(urls, CEREMONY_API.proposal, proposal, options);
         return ask();
       });
     } catch (error) {

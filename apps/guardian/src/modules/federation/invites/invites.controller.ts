@@ -22,7 +22,7 @@ export class InvitesController {
   @Route(ADMIN_API.invites)
   async list(@Query() query: InvitesQuery): Promise<InvitesResponse> {
     const closedBy = await this.invites.findClosure();
-    const awaitedCopies = closedBy === null ? await this.firstCopies.findAwaited() : null;
+    const awaitedCopies = closedBy === null || closedBy === 'no-home' ? await this.firstCopies.findAwaited() : null;
     return { invites: await this.invites.list(query), closedBy, awaitedCopies };
   }
 

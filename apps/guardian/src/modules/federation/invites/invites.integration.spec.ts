@@ -7,7 +7,7 @@ import { findRow } from '../../../testing/tables.js';
 import {
   eventually,
   type FederationNode,
-  startTestFederation,
+  startFederationWithHome,
   type NodeFederation,
 } from '../../../testing/test-federation.js';
 
@@ -16,7 +16,7 @@ let first: FederationNode;
 let second: FederationNode;
 
 beforeAll(async () => {
-  federation = await startTestFederation(3);
+  federation = await startFederationWithHome(3);
   [first, second] = federation.nodes as [FederationNode, FederationNode];
 });
 afterAll(() => federation.stop());

@@ -44,11 +44,14 @@ export class InvitesService {
   /**
    * Creates an invite. Its code cannot be shown again, because only the token's public key is stored.
    *
-   * @throws ProblemError INVITE_QUOTA_SMALL if the quota is below the maximum size of one backup.
+   * @throws ProblemError HOME_MISSING; INVITE_QUOTA_SMALL if the quota is below the maximum size of one backup.
    */
   async create(operator: OperatorCaller, request: NewInvite): Promise<CreatedInvite> {
     const membership = await this.federation.current();
     await this.winding.requireEnrolmentOpen(() => Promise.resolve(false));
+    const home = await this.homes.find();
+    if (home === null)
+      throw inviteProblem('HOME_MISSING', "the guardians must name the app's home before they invite anyone");
     const minimum = membership.policies.payloadBytes;
     if (request.quotaBytes < minimum) {
       const detail = `quota must be at least ${minimum} bytes, the maximum size of one backup`;
@@ -65,7 +68,7 @@ export class InvitesService {
       if (label !== undefined) await this.invites.setLabel(tx, inviteId, label);
       await this.audit.record(tx, operator, 'invite.create', inviteId);
     });
-    return { ...(await this.#get(inviteId)), code, link: inviteLink((await this.homes.find())?.url, code) };
+    return { ...(await this.#get(inviteId)), code, link: inviteLink(home.url, code) ?? code };
   }
 
   /** @returns Why {@link create} would fail whatever it is asked; null if it would not. */
@@ -74,7 +77,8 @@ export class InvitesService {
     if (membership === null || this.federation.isSuperseded || this.federation.findSelf(membership.current) === null)
       return 'not-guardian';
     const declared = (await this.winding.list()).map((row) => row.guardian_index);
-    return isWindingDown(declared, membership) ? 'winding-down' : null;
+    if (isWindingDown(declared, membership)) return 'winding-down';
+    return (await this.homes.find()) === null ? 'no-home' : null;
   }
 
   /** @returns A page of invites, newest first. */

@@ -2,7 +2,7 @@
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { collectWindingDown, isWindingDown, verifyMembership } from '@wardkeep/protocol/internal';
 import { describeOnBothEngines } from '../../../testing/databases.js';
-import { eventually, startTestFederation, type NodeFederation } from '../../../testing/test-federation.js';
+import { eventually, startFederationWithHome, type NodeFederation } from '../../../testing/test-federation.js';
 import { codeOf } from '../../../testing/claimants.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../../testing/claims-node.fixture.js';
 
@@ -44,7 +44,7 @@ describeOnBothEngines('when guardians declare that their federation winds down',
 describe('when q guardians of a running federation declare a wind-down', () => {
   let federation: NodeFederation;
   beforeAll(async () => {
-    federation = await startTestFederation(3);
+    federation = await startFederationWithHome(3);
   });
   afterAll(() => federation.stop());
 

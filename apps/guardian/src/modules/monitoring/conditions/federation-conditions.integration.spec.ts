@@ -8,7 +8,7 @@ import { restoreNode } from '../../../node/restore-node.js';
 import { loadConfig } from '../../../platform/config/node-config.js';
 import { Database } from '../../../platform/database/index.js';
 import { eventually, FederationNode, isActing } from '../../../testing/test-federation.js';
-import { type NodeFederation, startTestFederation } from '../../../testing/test-federation.js';
+import { type NodeFederation, startFederationWithHome } from '../../../testing/test-federation.js';
 import { flipBit, scrub } from '../../repair/health.fixture.js';
 import { PendingRecordService } from '../../backups/storage/pending-record.service.js';
 import { type Enrolled, enrolOn } from '../../reshare/enrolled.fixture.js';
@@ -46,7 +46,7 @@ const foundOn = async (node: FederationNode, id: string) => {
 };
 
 beforeAll(async () => {
-  federation = await startTestFederation(3, () => ({ clock }), { openEnrolment: true });
+  federation = await startFederationWithHome(3, () => ({ clock }), { openEnrolment: true });
   [first, second, third] = federation.nodes as [FederationNode, FederationNode, FederationNode];
   inbox = await startInbox(first);
   backup = await enrolOn(federation.nodes);

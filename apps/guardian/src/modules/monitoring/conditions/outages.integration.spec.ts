@@ -14,7 +14,7 @@ import {
   eventually,
   type FederationNode,
   type NodeFederation,
-  startTestFederation,
+  startFederationWithHome,
   startTestNodes,
 } from '../../../testing/test-federation.js';
 import { OperatorLanguageRepository } from '../../notifications/operator-language.repository.js';
@@ -55,7 +55,7 @@ describe('a federation of three', () => {
   let [first, second, third] = [] as unknown as [FederationNode, FederationNode, FederationNode];
   let inbox: Inbox;
   beforeAll(async () => {
-    federation = await startTestFederation(3, () => ({ clock }), { openEnrolment: true });
+    federation = await startFederationWithHome(3, () => ({ clock }), { openEnrolment: true });
     [first, second, third] = federation.nodes as [FederationNode, FederationNode, FederationNode];
     inbox = await startInbox(first);
   });

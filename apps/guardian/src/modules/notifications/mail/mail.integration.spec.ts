@@ -12,7 +12,7 @@ import { findRow } from '../../../testing/tables.js';
 import {
   eventually,
   type FederationNode,
-  startTestFederation,
+  startFederationWithHome,
   type NodeFederation,
 } from '../../../testing/test-federation.js';
 import { OperatorMailService } from './operator-mail.service.js';
@@ -29,7 +29,7 @@ describe('mail to operators', () => {
   let port: number;
   const stops: (() => Promise<void>)[] = [];
   beforeEach(async () => {
-    federation = await startTestFederation(3);
+    federation = await startFederationWithHome(3);
     node = federation.nodes[0]!;
     port = await findFreePort();
     const password = 'correct horse battery';

@@ -33,6 +33,8 @@ const PAGES = Object.freeze({
   reshare: '/renewal',
   'reshare-question': '/renewal',
   terms: '/federation',
+  'no-home': '/federation',
+  'home-proposal': '/federation',
   'winding-down': '/federation',
   joining: '/',
   erasure: '/erasures',

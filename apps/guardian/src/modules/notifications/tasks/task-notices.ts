@@ -7,6 +7,8 @@ export const NODE_TASKS = [
   'reshare',
   'reshare-question',
   'terms',
+  'no-home',
+  'home-proposal',
   'winding-down',
   'joining',
   'erasure',
@@ -26,7 +28,14 @@ export interface NodeTask {
 /** These only need reminders: the first message is that about the new case, or the alert. */
 const ANNOUNCED_ELSEWHERE: readonly Subject[] = ['cases', 'health'];
 /** These need not expire, and a guardian declines them by not signing, so their reminders must end. */
-const DECLINED_BY_SILENCE: readonly Subject[] = ['terms', 'winding-down', 'joining', 'erasure', 'allowance'];
+const DECLINED_BY_SILENCE: readonly Subject[] = [
+  'terms',
+  'home-proposal',
+  'winding-down',
+  'joining',
+  'erasure',
+  'allowance',
+];
 const SILENCE_MS = 14 * DAY_MS;
 
 /** By subject: the tasks that wait, when the newest arose, and when operators were last told. */

@@ -17,6 +17,8 @@ import { Database, type Tx } from '../../../platform/database/index.js';
 import type { OperatorCaller } from '../../../platform/http/index.js';
 import { requireAllowed } from '../../../platform/problem/index.js';
 import { SerialQueue } from '../../../platform/tasks/serial-queue.js';
+import { AppHomeService } from '../../federation/app-home/app-home.service.js';
+import { requireOwnHost } from '../../federation/app-home/home-check.service.js';
 import { AnnouncementRepository } from '../../membership/announcement.repository.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { requireCardsAtFloor } from '../../peers/version-floor.service.js';
@@ -46,12 +48,13 @@ export class ProposalService {
     private readonly reshares: ReshareRecordService,
     private readonly signer: ReshareSignerService,
     private readonly audit: AuditRepository,
+    private readonly homes: AppHomeService,
   ) {}
 
   /**
    * Proposes the next epoch and agrees to it.
    *
-   * @throws ProblemError RESHARE_PENDING, RESHARES_TOO_MANY, GUARDIAN_OUTDATED; as
+   * @throws ProblemError RESHARE_PENDING, RESHARES_TOO_MANY, GUARDIAN_OUTDATED, HOME_HOST_REFUSED; as
    *   `SuccessorService.propose`; and if this node has not caught up.
    */
   propose(operator: OperatorCaller, request: z.output<typeof reshareRequest>): Promise<string> {
@@ -64,6 +67,11 @@ export class ProposalService {
     const { current, federationId } = membership;
     const { next: epoch } = await this.reshares.epochs();
     const { successor, guardians, now } = await this.successors.propose(request, membership, epoch);
+    const home = await this.homes.find();
+    const newcomers = guardians
+      .filter(({ index }) => !hasGuardian(current, index))
+      .map(({ card, announcement }) => ({ name: card.body.name, urls: announcement.body.urls }));
+    if (home !== null) requireOwnHost(home.url, newcomers, membership.policies);
     const keys = current.guardians.map((guardian) => ({
       index: guardian.index,
       key: signingKeyField.parse(membership.findKey(current, guardian) ?? guardian.signingKey),

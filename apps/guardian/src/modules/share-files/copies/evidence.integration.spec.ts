@@ -17,7 +17,7 @@ import { exchange, findCause, survivalOf } from '../survival/survival.fixture.js
 import { copiesProblem } from './copies-problems.js';
 import { StorageClient } from './storage.client.js';
 
-const life = new Lifetime();
+const life = new Lifetime({ hasHome: true });
 let [ada, ben] = [] as unknown as [FederationNode, FederationNode];
 let storage: MemoryStorage;
 let recipient: string;

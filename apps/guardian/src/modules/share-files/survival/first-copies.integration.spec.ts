@@ -12,7 +12,7 @@ import { DAY, Lifetime } from '../../reshare/lifetime.fixture.js';
 import { Owner } from '../../reshare/owners.fixture.js';
 import { exchange, survivalOf } from './survival.fixture.js';
 
-const life = new Lifetime({ awaitsCopies: true });
+const life = new Lifetime({ awaitsCopies: true, hasHome: true });
 let [first, second, third] = [] as unknown as [FederationNode, FederationNode, FederationNode];
 const ada = new Owner(life, 'Ada');
 

@@ -14,7 +14,7 @@ import { Owner } from '../../reshare/owners.fixture.js';
 import { CoverageService } from './coverage.service.js';
 import { exchange, findCause, survivalOf } from './survival.fixture.js';
 
-const life = new Lifetime();
+const life = new Lifetime({ hasHome: true });
 let [first, second, third] = [] as unknown as [FederationNode, FederationNode, FederationNode];
 const storages: MemoryStorage[] = [];
 const ada = new Owner(life, 'Ada');

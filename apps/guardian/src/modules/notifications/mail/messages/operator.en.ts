@@ -19,6 +19,14 @@ export const operatorEn = {
     subject: 'A reshare cannot finish without you',
     text: 'An admin must decide how it continues. New backups and recoveries may be paused until then.',
   },
+  'no-home': {
+    subject: 'The app needs a home',
+    text: 'Your federation has not said where owners open the app, so it can invite nobody. An admin must propose an address, or sign one.',
+  },
+  'home-proposal': {
+    subject: 'A new home for the app needs your decision',
+    text: 'A guardian proposes an address for the app. Whoever runs it could read what owners type there. An admin can sign the proposal.',
+  },
   terms: {
     subject: 'A change of rules needs your decision',
     text: 'A guardian proposes a new name or new rules for the federation. An admin can sign the proposal.',

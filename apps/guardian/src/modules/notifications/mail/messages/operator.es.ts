@@ -19,6 +19,14 @@ export const operatorEs: OperatorMessages = {
     subject: 'Una redistribución no puede terminar sin usted',
     text: 'Un administrador debe decidir cómo continúa. Hasta entonces, las copias nuevas y las recuperaciones pueden quedar en pausa.',
   },
+  'no-home': {
+    subject: 'La aplicación necesita un sitio',
+    text: 'Su federación no ha dicho dónde abren la aplicación los titulares, así que no puede invitar a nadie. Un administrador debe proponer una dirección o firmar una.',
+  },
+  'home-proposal': {
+    subject: 'Un nuevo sitio para la aplicación necesita su decisión',
+    text: 'Un guardián propone una dirección para la aplicación. Quien la gestione podría leer lo que los titulares escriban allí. Un administrador puede firmar la propuesta.',
+  },
   terms: {
     subject: 'Un cambio de reglas necesita su decisión',
     text: 'Un guardián propone otro nombre u otras reglas para la federación. Un administrador puede firmar la propuesta.',
