@@ -84,7 +84,7 @@ services:
       - '0.0.0.0:80:80'
       - '0.0.0.0:443:443'
 
-  # The portal, for the whole internet.
+  # The node, for the whole internet.
   tailscale-public:
     <<: *tailscale
     environment:

@@ -53,7 +53,7 @@ const isImported = () =>
     .split('\n')
     .some((line) => line.trim() === IMPORT);
 
-/** Makes Caddy serve the portal and the admin app. Caddy keeps its running configuration if it refuses the new one. */
+/** Makes Caddy serve the node and the admin app. Caddy keeps its running configuration if it refuses the new one. */
 export function configureCaddy(domain, { isKnown = false }, changes) {
   if (!succeeds('caddy', 'version') || !existsSync(CADDYFILE))
     throw new SetupError('CADDY_MISSING', `Install Caddy first: apt install caddy. ${OWN_PROXY}`);
