@@ -186,8 +186,7 @@ export async function startTestFederation(
 
 /** Waits until the nodes know that a home is in force. */
 export async function untilHomeIs({ url }: HomeChoice, nodes: readonly FederationNode[]): Promise<void> {
-  for (const node of nodes)
-    await eventually(async () => (await node.admin('GET', '/federation/home')).inForce?.url === url);
+  for (const node of nodes) await eventually(async () => (await node.get(AppHomeService).find())?.url === url);
 }
 
 /** Lets the guardians of a running federation sign a home, as after an upgrade. */
