@@ -11,15 +11,7 @@ import { waitFor } from '../e2e/harness/wait.js';
 import { World } from '../e2e/harness/world.js';
 import { destroy } from '../e2e/support/fire.js';
 import { type CopyStage, startCopies } from './freeze-copies.js';
-import {
-  addNode,
-  enrolOwner,
-  ownerNamed,
-  put,
-  RESHARE_PORT,
-  saveFile,
-  saveFolder,
-} from './freeze-stage.js';
+import { addNode, enrolOwner, ownerNamed, put, RESHARE_PORT, saveFile, saveFolder } from './freeze-stage.js';
 import { Cli, guardianOf, WORKING_FOLDER, workingIn } from './programs.js';
 import type { FrozenGuardian, FrozenReshare } from './release-set.js';
 

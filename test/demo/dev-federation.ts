@@ -105,6 +105,7 @@ export class DevFederation {
         cards: cards.map(({ card }) => card),
         recoverThreshold,
         approvalThreshold,
+        home: this.#home,
         // The default waiting period for heirs is too long for development.
         policies: { recoveryDelaySeconds: delaySeconds, inheritanceWaitingSeconds: delaySeconds, trial: true },
       },
@@ -113,7 +114,24 @@ export class DevFederation {
     await Promise.all(this.nodes.slice(1).map((node) => this.#compareAndSign(node, configId, fingerprint)));
     onStep(`all nodes show the same fingerprint and have signed: ${fingerprint.join(' ')}`);
     await this.untilReady(this.nodes);
+    await this.#untilHomeIsKnown();
     return fingerprint;
+  }
+
+  get #home(): { readonly url: string; readonly holder: string } {
+    return { url: this.home, holder: 'This computer' };
+  }
+
+  /** Names this home in a federation that was founded by hand, or by an earlier release, without one. */
+  async ensureHome(): Promise<void> {
+    if ((await this.first.console.send('home')).inForce !== null) return;
+    for (const node of this.nodes) await node.console.send('signHome', { body: this.#home });
+    await this.#untilHomeIsKnown();
+  }
+
+  async #untilHomeIsKnown(): Promise<void> {
+    for (const { console, plan } of this.nodes)
+      await until(`${plan.name} to know the home`, async () => (await console.send('home')).inForce);
   }
 
   async #compareAndSign(node: DevNode, configId: string, fingerprint: readonly string[]): Promise<void> {
@@ -122,7 +140,7 @@ export class DevFederation {
       return proposals.find((proposal) => proposal.configId === configId) ?? null;
     });
     if (shown.fingerprint.join(' ') !== fingerprint.join(' ')) throw new Error('nodes show different fingerprints');
-    await node.console.send('sign', { body: { configId } });
+    await node.console.send('sign', { body: { configId, home: this.#home } });
   }
 
   /** Waits until the nodes have caught up with their peers and are ready to vote, issue tickets and release. */

@@ -71,7 +71,10 @@ async function run(options: FederationOptions): Promise<void> {
     logins.push({ node, password: isNew ? await addOperator(node, OPERATOR) : null });
   if (options.isSealed && !(await federation.isSealed())) await federation.found(say);
   const isSealed = await federation.isSealed();
-  if (isSealed) await federation.untilReady(federation.nodes);
+  if (isSealed) {
+    await federation.untilReady(federation.nodes);
+    await federation.ensureHome();
+  }
   const invite = isSealed ? await createInvite(federation.first) : null;
   for (const node of federation.nodes.slice(federation.nodes.length - options.down)) await node.stop();
   if (options.json) process.stdout.write(`${JSON.stringify(summary(federation, logins, invite))}\n`);
