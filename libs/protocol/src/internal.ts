@@ -64,6 +64,7 @@ export * from './decision/conditions/heirs-terms.js';
 export * from './decision/conditions/pending-for-heirs.js';
 export * from './decision/conditions/policy-in-force.js';
 export * from './decision/derive-claim.js';
+export * from './decision/home-handover.js';
 export * from './decision/erasure.js';
 export * from './decision/heirs/certificate-time.js';
 export * from './decision/heirs/death-checks.js';

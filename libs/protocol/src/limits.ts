@@ -66,6 +66,13 @@ export const LIMITS = Object.freeze({
   longSilenceSeconds: 400 * DAY,
   /** Time that an inheritance claim has to be admitted, in seconds. */
   unadmittedClaimSeconds: 14 * DAY,
+  /** How long open claims last at least, from the day on which a federation gets its first home. */
+  afterFirstHomeSeconds: 14 * DAY,
+  /**
+   * How long after a reshare the former guardians' votes for a home are accepted. It is no shorter than
+   * `afterFirstHomeSeconds`, or a newcomer would take a home that was signed again for the first one.
+   */
+  homeHandoverSeconds: 14 * DAY,
   /** Time that an admitted inheritance claim has to get its certificates, in seconds. */
   undecidedClaimSeconds: 180 * DAY,
   /** Time that heirs have to fetch a backup after their wait, counted as if its period were doubled, in seconds. */

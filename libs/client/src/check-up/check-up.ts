@@ -40,6 +40,7 @@ import {
 import { confirmActs } from './confirm-acts.js';
 import { findAttendedRestores, deathReports, otherBackupsIn, otherReleasesIn, versionInForce } from './findings.js';
 import { hasUnconfirmedRelease, saveExposures } from './exposures.js';
+import { learnHome } from './learn-home.js';
 import { saveMove } from './unseen-move.js';
 import { haveOtherKeys } from '../core/other-keys.js';
 import { repeatForgottenVetoes } from './forgotten-vetoes.js';
@@ -97,6 +98,11 @@ export async function checkUp(context: ClientContext, federationId?: FederationI
   const [firstKey] = perOwnerKey;
   const { size } = (firstKey?.federation ?? known).config;
   const responses = perOwnerKey.flatMap((each) => [...responsesIn(each.outcomes)]);
+  await learnHome(
+    context,
+    known.federationId,
+    responses.map(([, response]) => response),
+  );
   const state = await readState(context);
   const otherBackups = perOwnerKey.flatMap((each) => otherBackupsIn(each.outcomes, state, size));
   const others = otherReleasesIn(responses, state, size);

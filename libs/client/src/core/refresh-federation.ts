@@ -5,12 +5,13 @@ import {
   collectWindingDown,
   findHome,
   type Membership,
+  takesHomeVote,
   toMembershipRecord,
   type FederationId,
   type UrlAnnouncement,
   suiteOf,
 } from '@wardkeep/protocol/internal';
-import { clockCorrection } from './clock-correction.js';
+import { clockCorrection, federationTime } from './clock-correction.js';
 import { confirmCurrent } from './confirm-current.js';
 import {
   changeState,
@@ -98,19 +99,26 @@ export function stateOf(
     // The correction of a wrong clock is not stored, so the next enrolment must ask again.
     checkedAt: context.clock.now() - (clockCorrection(context, membership) === 0 ? 0 : CURRENT_FOR_MS),
     ...(declared.size === 0 ? {} : { windingDown: [...declared.values()].map(({ text }) => text) }),
-    ...homeStateOf(membership, homeVotes, before),
+    ...homeStateOf(membership, homeVotes, federationTime(context, membership), before),
   };
 }
 
 type StoredHome = Pick<FederationState, 'home' | 'formerHomes'>;
 
 /** The stored votes count too, so that guardians cannot take a device back to an earlier home by leaving votes out. */
-export function homeStateOf(membership: Membership, votes: readonly string[], before: StoredHome = {}): StoredHome {
+export function homeStateOf(
+  membership: Membership,
+  votes: readonly string[],
+  now: number,
+  before: StoredHome = {},
+): StoredHome {
   const stored = collectHomeVotes(before.home ?? [], membership);
   const unknown = votes.filter((text) => before.home?.includes(text) !== true);
-  const home = findHome([...stored, ...collectHomeVotes(unknown, membership)], membership);
+  const former = findHome(stored, membership);
+  const taken = collectHomeVotes(unknown, membership).filter((vote) => takesHomeVote(vote, former, membership, now));
+  const home = findHome([...stored, ...taken], membership);
   if (home === null) return {};
-  const known = new Set([...(before.formerHomes ?? []), findHome(stored, membership)?.url ?? home.url]);
+  const known = new Set([...(before.formerHomes ?? []), former?.url ?? home.url]);
   known.delete(home.url);
   return { home: [...home.proof], ...((known.size > 0 || before.formerHomes) && { formerHomes: [...known] }) };
 }

@@ -60,6 +60,8 @@ export const checkUpResponse = z.object({
     .max(256),
   /** True with claims if this node was restored and releases nothing for now. Its dates are then only lower bounds. */
   hasRecordGap: z.boolean().optional(),
+  /** The app's home. It proves nothing: a device that knows another fetches the votes. Absent if there is none. */
+  home: z.object({ url: z.string(), holder: z.string() }).optional(),
   /** Her items that this key does not hold, and that a claim has opened or taken over. Absent if there are none. */
   otherReleases: z
     .array(z.object({ claimId: statementIdField, backupId: base64urlOf(16) }))

@@ -1,6 +1,6 @@
 /** Applies the rules of recovery to one version of an owner's item. Times are milliseconds since 1970. */
 import type { Membership } from '../membership/membership.js';
-import { afterStandstills, memoryOf } from '../membership/memory.js';
+import { afterStandstills, findKeptUntil, memoryOf } from '../membership/memory.js';
 import { addSeconds, latest } from '../times.js';
 import { policyInForce } from './conditions/policy-in-force.js';
 import { defaultsSince } from './owner/federation-history.js';
@@ -53,6 +53,7 @@ export function restartedState(
     return isPausedInTime(pause, deadlineOf(unpaused)) ? backupState({ ...started, pause }) : unpaused;
   };
   const state = stateFrom(findWaitStart(committedAt, memory.restarts, (start) => deadlineOf(stateFrom(start))));
-  const extendedUntil = (memory.standstills ?? []).length === 0 ? null : deadlineOf(state);
-  return extendedUntil === null ? state : { ...state, extendedUntil };
+  const deadline = deadlineOf(state);
+  const isMoved = (memory.standstills ?? []).length > 0 || deadline === findKeptUntil(memory, facts.now);
+  return isMoved && deadline !== null ? { ...state, extendedUntil: deadline } : state;
 }

@@ -14,6 +14,8 @@ export interface AppHome {
   readonly holder: string;
   readonly epoch: number;
   readonly number: number;
+  /** The time by which q of them had signed, in milliseconds since 1970. */
+  readonly signedAt: number;
   /** The votes that show it. */
   readonly proof: readonly string[];
 }
@@ -31,25 +33,31 @@ export function collectHomeVotes(texts: Iterable<string>, membership: Membership
 }
 
 /**
- * Finds the home in force: in the latest epoch that has one, the highest number under which q of that epoch's guardians
- * signed the same. So after a reshare the former home stands until the new guardians have signed.
+ * Lists every home that q guardians of one config of the chain have signed, the newest first: by epoch, then number.
  *
- * If two homes under one number both have q votes, 2q − n guardians have equivocated, and neither applies.
+ * A fire can forget a change that devices have stored, and guardians then use its number again. Of two homes under one
+ * number, the one that was signed later is therefore the newer.
  */
-export function findHome(votes: readonly HomeVote[], membership: Membership): AppHome | null {
+export function listHomes(votes: readonly HomeVote[], membership: Membership): AppHome[] {
   const homes = new Map<string, [HomeVote, ...HomeVote[]]>();
-  for (const vote of votes) {
-    const key = canonicalize([vote.by.epoch, vote.body.number, vote.body.url, vote.body.holder]);
+  // The order in which votes arrived must not matter.
+  for (const vote of votes.toSorted((a, b) => a.body.issuedAt - b.body.issuedAt || (a.id < b.id ? -1 : 1))) {
+    const key = canonicalize([vote.by.configId, vote.body.number, vote.body.url, vote.body.holder]);
     const same = homes.get(key);
     if (same === undefined) homes.set(key, [vote]);
     else if (!same.some(({ by }) => by.index === vote.by.index)) same.push(vote);
   }
   const agreed = [...homes.values()].flatMap((same): AppHome[] => {
-    const { epoch, number, url, holder } = same[0].body;
-    const hasQuorum = membership.findEpoch(epoch)?.size.hasApprovalQuorum(same.map(({ by }) => by.index)) === true;
-    return hasQuorum ? [{ url, holder, epoch, number, proof: same.map(({ text }) => text) }] : [];
+    const { configId, epoch, number, url, holder } = same[0].body;
+    const size = membership.findConfig(configId)?.config.size;
+    const deciding = size && same[size.approvalThreshold - 1];
+    if (deciding === undefined) return [];
+    return [{ url, holder, epoch, number, signedAt: deciding.body.issuedAt, proof: same.map(({ text }) => text) }];
   });
-  const compare = (a: AppHome, b: AppHome): number => b.epoch - a.epoch || b.number - a.number;
-  const unrivalled = agreed.filter((home) => !agreed.some((other) => other !== home && compare(home, other) === 0));
-  return unrivalled.sort(compare)[0] ?? null;
+  return agreed.reverse().sort((a, b) => b.epoch - a.epoch || b.number - a.number || b.signedAt - a.signedAt);
+}
+
+/** Finds the home in force. After a reshare the former home stands until q of the new guardians have signed one. */
+export function findHome(votes: readonly HomeVote[], membership: Membership): AppHome | null {
+  return listHomes(votes, membership)[0] ?? null;
 }

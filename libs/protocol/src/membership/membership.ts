@@ -57,6 +57,8 @@ export interface LocalInstanceState {
   readonly recalls: number | null;
   /** The policies of earlier configs and terms, as far as this node knows them. */
   readonly formerPolicies?: readonly FormerPolicies[];
+  /** The app's home in force, without its proof. */
+  readonly home?: { readonly url: string; readonly holder: string };
   /** What restores have made this node forget. Read it with `memoryOf`. */
   readonly memory?: Memory;
 }

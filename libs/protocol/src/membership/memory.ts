@@ -4,6 +4,7 @@
  * A veto blocks a claim once n − q + 1 nodes have it, and any q guardians that forgot nothing include one of those. A node that
  * cannot find so many restarts all waits, after which it needs nothing from before. Times are milliseconds since 1970.
  */
+import { LIMITS } from '../limits.js';
 import { earliest, latest } from '../times.js';
 import type { FederationSize, GuardianIndex } from './federation-size.js';
 
@@ -16,6 +17,8 @@ export interface Memory {
   readonly isInDoubt?: boolean;
   /** The times during which it released nothing for either reason, oldest first. */
   readonly standstills?: readonly Standstill[];
+  /** From the node's upgrade, or from 0 if it needed none, until q guardians first signed a home. Peers are not told. */
+  readonly withoutHome?: Standstill;
 }
 
 export interface Standstill {
@@ -65,12 +68,28 @@ export function findInheritedRestarts(
 /**
  * Moves the end of a claimant's time by the part of it in which the node stood still (promise 7). If she has until 31 May, a
  * standstill from 20 May to 10 June gives her until 21 June. One that begins on 1 June revives nothing.
+ * The result is also kept open for as long as {@link findKeptUntil} says.
  */
-export function afterStandstills(start: number, end: number, { standstills = [] }: Memory, now: number): number {
-  return standstills.reduce(
+export function afterStandstills(start: number, end: number, memory: Memory, now: number): number {
+  const { standstills = [], withoutHome } = memory;
+  const deadline = standstills.reduce(
     (moved, { from, to }) => (from > moved ? moved : moved + Math.max(0, (to ?? now) - latest(from, start))),
     end,
   );
+  const hadPassed = withoutHome === undefined || deadline < withoutHome.from;
+  return hadPassed ? deadline : latest(deadline, findKeptUntil(memory, now));
+}
+
+const DAY_MS = 86_400_000;
+
+/**
+ * Without a home, a claimant may have no app, so no open claim expires (promise 7). The earliest expiry stays two weeks
+ * ahead, and stops once there is a home: one that is signed on 1 June leaves her until 15 June. It moves in whole days, so
+ * that all guardians name the same date.
+ */
+export function findKeptUntil({ withoutHome }: Memory, now: number): number | null {
+  if (withoutHome === undefined) return null;
+  return Math.floor(earliest(now, withoutHome.to) / DAY_MS) * DAY_MS + LIMITS.afterFirstHomeSeconds * 1000;
 }
 
 /** Ends a standstill. A node that came later takes over the t-th longest list of the others, which an honest guardian reaches. */

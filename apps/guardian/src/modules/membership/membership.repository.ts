@@ -1,9 +1,12 @@
 import { Injectable } from '@nestjs/common';
 import {
+  findFirstHomeAt,
+  findHome,
   groupInstances,
   type LocalInstanceState,
   type Membership,
   type MembershipRecord,
+  type Memory,
   parseEnvelopeOf,
   parseGuardianIndex,
   type StatementType,
@@ -51,8 +54,13 @@ export class MembershipRepository {
     const verified = verifyMembership(record, undefined, { partial: true });
     const votes = terms.map((row) => ({ vote: acceptedOf(row, 'federation-terms'), knownAt: notBeforeOf(row) }));
     const own = { acknowledged: await this.acknowledged(this.db), formerPolicies: formerPoliciesOf(verified, votes) };
-    const memory = { ...(await this.memories.get()), isInDoubt: await this.memories.isInDoubt(verified) };
-    const membership = verified.with({ own: { ...own, memory, recalls: null } });
+    const { home, ...withoutHome } = await this.homes(verified);
+    const memory = {
+      ...(await this.memories.get()),
+      isInDoubt: await this.memories.isInDoubt(verified),
+      ...withoutHome,
+    };
+    const membership = verified.with({ own: { ...own, ...(home && { home }), memory, recalls: null } });
     const agreed = await this.configs.findAgreed();
     if (agreed === null) return membership;
     // It was verified when it was stored. A guardian's restore since then must not invalidate it.
@@ -104,6 +112,21 @@ export class MembershipRepository {
         generation: next,
         at: issuedAt,
       }));
+  }
+
+  /** The home in force, and the time for which this node has known the federation to have none. */
+  private async homes(membership: Membership): Promise<Pick<LocalInstanceState, 'home'> & Pick<Memory, 'withoutHome'>> {
+    const rows = await this.statements.listOnFederation(this.db, 'app-home');
+    const votes = rows.map((row) => ({ vote: acceptedOf(row, 'app-home'), knownAt: notBeforeOf(row) }));
+    const home = findHome(
+      votes.map(({ vote }) => vote),
+      membership,
+    );
+    const from = await this.settings.find('home-awaited-since');
+    return {
+      ...(home && { home: { url: home.url, holder: home.holder } }),
+      ...(from !== null && { withoutHome: { from: Number(from), to: findFirstHomeAt(votes, membership) } }),
+    };
   }
 
   /** Claims with their acknowledgements, in the order in which the claims became known. */

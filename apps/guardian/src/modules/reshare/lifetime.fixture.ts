@@ -11,6 +11,7 @@ import {
 } from '../../testing/test-federation.js';
 import { RetirementService } from '../backups/retention/retirement.service.js';
 import { ClaimErasureService } from '../claims/retention/claim-erasure.service.js';
+import { signHome } from '../federation/app-home/home.fixture.js';
 import { FederationService } from '../membership/federation.service.js';
 import { ShiftedClock, newestReshareOn } from './refresh.fixture.js';
 
@@ -47,6 +48,8 @@ export class Lifetime {
     });
     this.#started.push(federation);
     this.guardians = federation.nodes;
+    // Without a home, no claim would expire.
+    await signHome(this.guardians, 'http://127.0.0.1:1', 1);
   }
 
   async stop(): Promise<void> {

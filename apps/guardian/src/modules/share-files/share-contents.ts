@@ -84,6 +84,7 @@ export const SHARED_SETTINGS: Readonly<Record<SettingKind, Place>> = Object.free
   health: 'not needed: a restored node scrubs and compares at once',
   'guardian-change': 'not needed: peers say whether the mail was sent',
   'home-mail': 'not needed: peers say whether the mail was sent',
+  'home-awaited-since': 'in the file',
   invitation: 'in the file',
   'key-changes': 'in the file',
   'last-signs': 'in the file',

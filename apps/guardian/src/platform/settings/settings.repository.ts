@@ -49,6 +49,8 @@ export type SettingName =
   | 'home-mail'
   /** The federation that this node is invited to join, and whether its operators have accepted. */
   | 'invitation'
+  /** When this node was upgraded to a release that needs a home for the app; 0 if it had no federation before that. */
+  | 'home-awaited-since'
   /** The reported history of the owner of a backup, by its id (docs/protocol/owner.md). */
   | `key-changes/${string}`
   | `last-signs/${string}`

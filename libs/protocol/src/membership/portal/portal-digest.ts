@@ -1,4 +1,4 @@
-/** A digest over all portal files, for comparing copies of one build. */
+/** A digest over all files of a build, by which two copies can be compared. */
 import { encodeHex, sha256, utf8 } from '@wardkeep/crypto/internal';
 import { ProtocolError } from '../../errors.js';
 import * as z from 'zod';
@@ -16,7 +16,7 @@ export const portalFile = z.strictObject({
 });
 export type PortalFile = z.output<typeof portalFile>;
 
-/** The portal's file list, which nodes exchange. */
+/** The file list of a build. */
 export const portalFiles = z.array(portalFile).min(1).max(PORTAL_MAXIMUM_FILES);
 
 /**

@@ -105,6 +105,7 @@ export class CheckUpService {
       deaths,
       takeOvers,
       warnsByMail,
+      ...(membership.own.home && { home: membership.own.home }),
       ...(withNames && { names: await this.claims.findNames(rows, lost) }),
       ...(overridden.length > 0 && { overridden }),
       ...(deleted.length > 0 && { deleted }),

@@ -1,5 +1,5 @@
 import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
-import { isKeptAfterRestore, memoryOf } from '@wardkeep/protocol/internal';
+import { findKeptUntil, isKeptAfterRestore, latest, memoryOf } from '@wardkeep/protocol/internal';
 import { Database } from '../../../platform/database/index.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
 import { RollbackService } from '../../../platform/rollback/rollback.service.js';
@@ -47,7 +47,10 @@ export class ClaimExpiryWorker implements OnApplicationBootstrap {
   async sweep(): Promise<void> {
     const now = await this.agreedClock.confirm();
     if (now === null) return;
-    for (const claimId of await this.claims.listDue(this.db, now)) {
+    const before = await this.federation.find();
+    // Claimants and operators are shown the stored expiry, so it moves before it is reached.
+    const dueAt = latest(now, before && findKeptUntil(memoryOf(before), now));
+    for (const claimId of await this.claims.listDue(this.db, dueAt)) {
       await this.db.write((tx) => this.settlement.settle(tx, claimId));
     }
     for (const claimId of await this.claims.listAwaiting(this.db, now)) {

@@ -75,7 +75,8 @@ function findRestore({ membership, state: { approvedAt } }: ClaimSnapshot): Clai
 
 function deadlineOf(claim: ClaimState, { state, vetoedBy }: ClaimedWill): number | undefined {
   const isStopped = claim.isWithdrawn || vetoedBy.length > 0;
-  return isStopped || state.releasableAt === null ? undefined : recoveryDeadline(claim, state.releasableAt);
+  if (isStopped || state.releasableAt === null) return undefined;
+  return latest(recoveryDeadline(claim, state.releasableAt), state.extendedUntil);
 }
 
 function shownBackups(snapshot: ClaimSnapshot, now: number): readonly BackupSnapshot[] {
