@@ -136,7 +136,7 @@ it('lets operators pause in the admin app, and pause and dismiss on the command 
 it('pauses with the same link after a fire, on nodes that serve no page', async () => {
   const { link, claimId } = await falseClaim();
   const { env } = process;
-  process.env = { ...env, WARDKEEP_TEST_PORTAL: federation.world.path('no-portal') };
+  process.env = { ...env, WARDKEEP_PORTAL_APP: federation.world.path('no-portal') };
   await forgetInFire(federation, () => Promise.resolve()).finally(() => (process.env = env));
   for (const node of federation.nodes) await node.post('/admin/v1/afresh');
   expect((await fetch(`${federation.at(1).url}/v1/portal`)).status).toBe(404);

@@ -17,12 +17,7 @@ const MOST_UNCROWDED = 15;
 const CROWDED_PATIENCE = { timeoutMs: 120_000, hedgeAfterMs: 120_000, retries: 10 };
 
 /** Turns off the harness's fault injection, which reads a file at every clock read, commit and write to a socket. */
-const WITHOUT_FAULTS = { WARDKEEP_TEST_CLOCK_FILE: '', WARDKEEP_TEST_DIE_FILE: '', WARDKEEP_TEST_CUT_FILE: '' };
-/**
- * A node checks each peer's portal hourly, but one a minute just after it starts, which is when it is measured. A portal of
- * one page keeps those downloads out of the figures.
- */
-export const ENVIRONMENT = { ...WITHOUT_FAULTS, WARDKEEP_PORTAL_APP: join(ROOT, 'test/e2e/harness/small-portal') };
+export const ENVIRONMENT = { WARDKEEP_TEST_CLOCK_FILE: '', WARDKEEP_TEST_DIE_FILE: '', WARDKEEP_TEST_CUT_FILE: '' };
 /** Without it, the 1,274 simultaneous requests of a recovery at 26-of-50 outlast the time limit of a quorum read. */
 const STRETCHED_TIMERS = `--import=${pathToFileURL(join(ROOT, 'test/support/stretched-timers.mjs')).href}`;
 

@@ -1,8 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { ROOT } from '#scripts/processes.mjs';
-import { type Answer, type GuardianNode, waitFor } from '../../e2e/harness/index.js';
+import { type GuardianNode, waitFor } from '../../e2e/harness/index.js';
 import { setUpCopies, startWebdav } from '../../e2e/harness/storage-servers.js';
 import { BenchFederation } from '../federation/bench-federation.js';
 import { canReadCpuTime, cpuTimeOf } from '../frame/cpu-time.js';
@@ -12,7 +10,7 @@ import type { Section } from '../frame/section.js';
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
-/** By then a node has started, and has not yet checked a portal. */
+/** By then a node has started. */
 const STARTED_MS = 45_000;
 /** By then it has run each of its hourly jobs once. */
 const FIRST_ROUND_MS = 4 * MINUTE_MS;
@@ -60,22 +58,18 @@ export const idle: Section = {
   },
 };
 
-/** Starts a node with the real portal, and waits for its first downloads of its peers' portals, which happen only once. */
+/** Starts a node that counts its traffic, and waits for the work that it does only once. */
 async function runFirstChecks(node: GuardianNode): Promise<void> {
   node.plan = {
     ...node.plan,
     environment: {
       ...node.plan.environment,
-      WARDKEEP_PORTAL_APP: join(ROOT, 'apps/portal/dist'),
       WARDKEEP_TEST_PARENT_MS: '30000',
     },
     preloads: [`--import=${new URL('./count-traffic.js', import.meta.url).href}`],
   };
   await node.start();
   await sleep(FIRST_ROUND_MS);
-  const haveMatched = async (): Promise<boolean> =>
-    (await node.get('/admin/v1/federation')).peers.every(({ portal }: Answer) => portal.matches === true);
-  await waitFor('the portals to match', haveMatched, FIRST_ROUND_MS);
 }
 
 async function watch(

@@ -300,7 +300,7 @@ export class GuardianNode {
   }
 
   #environment(): NodeJS.ProcessEnv {
-    const { PATH, HOME, TMPDIR, SSL_CERT_DIR, WARDKEEP_REACHED_CODES, WARDKEEP_TEST_PORTAL } = process.env;
+    const { PATH, HOME, TMPDIR, SSL_CERT_DIR, WARDKEEP_REACHED_CODES, WARDKEEP_PORTAL_APP } = process.env;
     // What the run of the tests loads into every process comes first.
     const NODE_OPTIONS = [process.env.NODE_OPTIONS ?? '', ...PRELOADS, ...(this.plan.preloads ?? [])].join(' ');
     const { databaseUrl: DATABASE_URL, environment } = this.plan;
@@ -308,7 +308,7 @@ export class GuardianNode {
     const WARDKEEP_TEST_DIE_FILE = this.#dieFile;
     const WARDKEEP_TEST_CUT_FILE = this.#cutFile;
     const faults = { WARDKEEP_TEST_CLOCK_FILE, WARDKEEP_TEST_DIE_FILE, WARDKEEP_TEST_CUT_FILE };
-    const ofTests = { NODE_OPTIONS, ...faults, WARDKEEP_REACHED_CODES, WARDKEEP_PORTAL_APP: WARDKEEP_TEST_PORTAL };
+    const ofTests = { NODE_OPTIONS, ...faults, WARDKEEP_REACHED_CODES, WARDKEEP_PORTAL_APP };
     return { PATH, HOME, TMPDIR, SSL_CERT_DIR, DATABASE_URL, ...ofTests, ...environment };
   }
 

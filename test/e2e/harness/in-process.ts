@@ -30,7 +30,7 @@ export async function startInProcess(plan: NodePlan, { clockShiftMs, isCutOffFro
   const { NodeSeal } = await load('platform/keystore/index.js');
   const { PeerTransport, PeerUnreachableError } = await load('modules/peers/transport.js');
   const { folder, databaseUrl, publicPort, logFile } = plan;
-  const portalApp = process.env.WARDKEEP_TEST_PORTAL ?? process.env.WARDKEEP_PORTAL_APP;
+  const portalApp = process.env.WARDKEEP_PORTAL_APP;
   const config = await loadConfig({ folder, databaseUrl, publicPort, portalApp });
   let isStopped = false;
   const sink = new Writable({

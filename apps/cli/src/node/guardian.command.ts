@@ -10,6 +10,7 @@ import { CliError } from '../command/cli-error.js';
 import { defineCommand, type Session } from '../command/define-command.js';
 import { writeNewFile } from '../input/out-file.js';
 import { windingDownLines } from '../membership/config.view.js';
+import { homeCheckLines } from './home-check.view.js';
 import { backupsBySuite, suiteStatusLines } from '../membership/suite.view.js';
 import { conditionLines } from '../monitoring/conditions.view.js';
 import { outlookLines } from '../monitoring/outlook.view.js';
@@ -231,6 +232,7 @@ function statusLines(status: FederationStatus): string[] {
     ...(instances.some(({ isAttended }) => isAttended)
       ? ['Once the restored nodes are ready, finish with: wardkeep reshare propose --reason routine']
       : []),
+    ...homeCheckLines(status.homeCheck),
     ...windingDownLines(windingDown),
     ...table(shown),
   ];

@@ -180,16 +180,19 @@ export type ProposalView = ReadonlyView<z.infer<typeof proposalView>>;
 /** GET /admin/v1/federation/proposal */
 export const proposalsResponse = z.object({ proposals: z.array(proposalView) });
 
-/** The digest of a node's copy of the portal. */
-const portalStatus = z.object({
-  /** Null if the node serves no portal or has not reported one. */
+/** The app's home, and what this node last found there. */
+const homeCheck = z.object({
+  url: z.string(),
+  holder: z.string(),
+  /** The digest in the home's `build.json` when it last responded. It is the holder's own word, and proves nothing. */
   digest: z.string().nullable(),
-  checkedAt: timestampField.nullable(),
-  /** Whether it equals this node's copy; null if either is unknown. */
-  matches: z.boolean().nullable(),
+  /** When that was. Null, like the digest, until the home has responded since this node started. */
+  seenAt: timestampField.nullable(),
+  /** Why the last two checks have failed. */
+  problem: z.string().nullable(),
 });
 
-export type PortalStatus = ReadonlyView<z.infer<typeof portalStatus>>;
+export type HomeCheck = ReadonlyView<z.infer<typeof homeCheck>>;
 
 /** This node's view of a peer. */
 const peerView = z.object({
@@ -205,7 +208,6 @@ const peerView = z.object({
   softwareVersion: z.string().nullable(),
   /** Error code of the probe made for this request. */
   problem: z.string().nullable(),
-  portal: portalStatus,
 });
 
 export type PeerView = ReadonlyView<z.infer<typeof peerView>>;
@@ -241,7 +243,9 @@ export const federationStatus = z.object({
   self: indexField.nullable(),
   config: configView.nullable(),
   peers: z.array(peerView),
-  node: z.object({ softwareVersion: z.string(), time: timestampField, portal: portalStatus }),
+  node: z.object({ softwareVersion: z.string(), time: timestampField }),
+  /** Null while the federation has no home. */
+  homeCheck: homeCheck.nullable(),
   windingDown: windingDownView.nullable(),
 });
 export type FederationStatus = ReadonlyView<z.infer<typeof federationStatus>>;

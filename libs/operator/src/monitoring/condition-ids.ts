@@ -14,6 +14,7 @@ export const CONDITION_IDS = [
   'certificate-expiry',
   'enrolment-stopped',
   'peer-down',
+  'home-down',
   'rejected-warning',
   'no-spare',
   'under-replicated-backups',

@@ -125,6 +125,16 @@ export const CONDITIONS: Readonly<Record<ConditionId, ConditionDefinition>> = {
     raiseAfterMinutes: 10,
     clearAfterMinutes: 5,
   },
+  /** The app's home has failed two checks in a row: its page or its `build.json` is missing. Invites and mails then open only on devices that have stored the app. */
+  'home-down': {
+    severity: 'warning',
+    scope: 'federation',
+    summary: "The app's home is down",
+    remedy: 'Tell its holder. If it is gone for good, publish the app elsewhere and sign the new home.',
+    screen: null,
+    raiseAfterMinutes: 30,
+    clearAfterMinutes: 10,
+  },
   /** A mail server or push service permanently rejected the warning about a claim that is still open, and no other channel reached the owner. */
   'rejected-warning': {
     severity: 'warning',

@@ -1,5 +1,5 @@
-import { Alert, Badge, Group, Text } from '@mantine/core';
-import { ErrorNotice, Hint, Icon, Page, PublicWords, SectionCard, useFormat, useNow } from '@wardkeep/ui';
+import { Badge, Group, Text } from '@mantine/core';
+import { ErrorNotice, Hint, Page, PublicWords, SectionCard, useFormat, useNow } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useAdminQuery, useFederation, useMe } from '../../api/queries.js';
 import { Fact } from '../../shell/facts.js';
@@ -57,11 +57,6 @@ export default function FederationPage(): React.JSX.Element {
       <ErrorNotice error={federation.error} />
       {found === undefined ? <Loading /> : null}
       {found === undefined ? null : <InactiveNotice status={found} />}
-      {found?.peers.some((peer) => peer.portal.matches === false) === true ? (
-        <Alert color="red" icon={<Icon name="warning" />} title={t('federation.portalAlarm')}>
-          {t('federation.portalAlarmText')}
-        </Alert>
-      ) : null}
       {found === undefined ? null : (
         <>
           <SectionCard title={t('federation.peers')} text={t('federation.peersText')}>
@@ -85,12 +80,6 @@ export default function FederationPage(): React.JSX.Element {
               <Fact label={t('peer.version')} value={found.node.softwareVersion} />
               <Fact label={t('federation.clock')} value={format.time(found.node.time)} />
             </dl>
-            <div>
-              <Hint>{t('federation.portalDigest')}</Hint>
-              <Text className="ward-mono" size="sm">
-                {found.node.portal.digest ?? t('federation.portalNone')}
-              </Text>
-            </div>
             {isAdmin && self !== undefined ? (
               <UrlForm key={`${self.urls.join()} ${self.contact}`} urls={self.urls} contact={self.contact} />
             ) : null}

@@ -78,11 +78,6 @@ export function PeerRow(props: {
               <Badge color="yellow">{t('peer.versionDiffers')}</Badge>
             ) : null}
             {props.isAttended ? <Badge color="yellow">{t('peer.attended')}</Badge> : null}
-            {peer.portal.matches === false ? (
-              <Badge color="red" variant="filled">
-                {t('peer.portalDiffers')}
-              </Badge>
-            ) : null}
           </Group>
         </Group>
         <Facts facts={facts} />

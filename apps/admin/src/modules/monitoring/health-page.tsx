@@ -17,6 +17,7 @@ import { OldFilesCard } from '../survival/old-files-card.js';
 import { SoftwareCard } from '../survival/software-card.js';
 import { SurvivalCard } from '../survival/survival-card.js';
 import { UndeletedNotice } from '../survival/trash-notice.js';
+import { HomeCard } from './home-card.js';
 import { ProblemCard, ProblemLine } from './problem-card.js';
 import { isOnChecklist, listProblems, type Problem } from './problems.js';
 import { RecoveryAnswer } from './recovery-answer.js';
@@ -112,6 +113,7 @@ export default function HealthPage(): React.JSX.Element {
   ).filter(({ kind }) => (!isOut || kind !== 'repair') && !isOnChecklist(kind, steps ?? []));
   const isFine =
     status?.acting === true && steps === null && problems.length === 0 && queries.every(({ isSuccess }) => isSuccess);
+  const home = isOut ? null : (status?.homeCheck ?? null);
   const usage = status?.sealed === true && !isOut ? members.data : undefined;
   return (
     <Page title={t('conditions.title')}>
@@ -132,6 +134,7 @@ export default function HealthPage(): React.JSX.Element {
           <ShareFileSummary />
         </SectionCard>
       )}
+      {home === null ? null : <HomeCard home={home} />}
       {usage === undefined || health.data === undefined ? null : (
         <>
           <Section path="/backup-health" title={t('health.title')}>

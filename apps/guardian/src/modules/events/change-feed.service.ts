@@ -102,11 +102,7 @@ export class ChangeFeedService implements OnModuleInit {
     const statements = await this.statements.lastSeq(this.database);
     const actions = await this.audit.lastId();
     const configs = await this.configs.listSizes();
-    const peers = (await this.peers.list()).map(({ index, reachable, portalDigest }) => [
-      index,
-      reachable,
-      portalDigest,
-    ]);
+    const peers = (await this.peers.list()).map(({ index, reachable }) => [index, reachable]);
     const state = JSON.stringify({ configs, peers });
     const evidence = await this.settings.find('newest-evidence');
     return { statements, actions, evidence, state };

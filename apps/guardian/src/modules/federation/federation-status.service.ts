@@ -10,7 +10,7 @@ import { ReadinessGuardService } from '../peers/readiness-guard.service.js';
 import { DepartureService } from '../peers/departure.service.js';
 import { FederationService } from '../membership/federation.service.js';
 import { SOFTWARE_VERSION } from '../membership/software-version.js';
-import { PortalService } from './portal/portal.service.js';
+import { HomeMonitorWorker } from './app-home/home-monitor.worker.js';
 import { OwnInstanceWorker } from './instances/own-instance.worker.js';
 import { WindingDownService } from './winding-down/winding-down.service.js';
 import { ConfigViewService } from './config-view.service.js';
@@ -28,7 +28,7 @@ export class FederationStatusService {
     private readonly departures: DepartureService,
     private readonly readiness: ReadinessGuardService,
     private readonly instance: OwnInstanceWorker,
-    private readonly portal: PortalService,
+    private readonly home: HomeMonitorWorker,
     private readonly clock: Clock,
     private readonly winding: WindingDownService,
     private readonly configs: ConfigViewService,
@@ -39,8 +39,7 @@ export class FederationStatusService {
   /** Probes every peer first. */
   async show(): Promise<FederationStatus> {
     const membership = await this.federation.find();
-    const portal = await this.portal.portalStatus();
-    const node = { softwareVersion: SOFTWARE_VERSION, time: this.clock.now(), portal };
+    const node = { softwareVersion: SOFTWARE_VERSION, time: this.clock.now() };
     if (membership === null) {
       return {
         sealed: false,
@@ -52,6 +51,7 @@ export class FederationStatusService {
         config: null,
         peers: [],
         node,
+        homeCheck: null,
         windingDown: null,
       };
     }
@@ -65,23 +65,13 @@ export class FederationStatusService {
     const self = this.federation.ownPosition(membership).index;
     const others = membership.members.filter(({ guardian }) => contacted.includes(guardian.index));
     const names = new Map(others.map(({ guardian }) => [guardian.index, guardian.name]));
-    const peers = (await this.status.list([...names.keys()])).map(
-      ({ portalDigest, portalCheckedAt, ...peer }): PeerView => {
-        const guardian = view.guardians.find(({ index }) => index === peer.index);
-        const isKnown = portal.digest !== null && portalDigest !== null;
-        return {
-          ...peer,
-          name: names.get(peer.index) ?? '',
-          urls: guardian?.urls ?? [],
-          problem: problems.get(peer.index) ?? null,
-          portal: {
-            digest: portalDigest,
-            checkedAt: portalCheckedAt,
-            matches: isKnown ? portalDigest === portal.digest : null,
-          },
-        };
-      },
-    );
+    const peers = (await this.status.list([...names.keys()])).map((peer): PeerView => ({
+      ...peer,
+      name: names.get(peer.index) ?? '',
+      urls: view.guardians.find(({ index }) => index === peer.index)?.urls ?? [],
+      problem: problems.get(peer.index) ?? null,
+    }));
+    const homeCheck = await this.home.describe();
     const windingDown = await this.winding.describe(membership);
     const instances = membership.current.guardians.flatMap(({ index }) => {
       const generation = membership.generationOf(membership.current.epoch, index);
@@ -89,7 +79,7 @@ export class FederationStatusService {
       return generation === 1 ? [] : [{ guardian: index, generation, isAttended }];
     });
     const readiness = { ...(await this.#readiness(membership)), ...(await this.#storageFault()) };
-    return { sealed: true, ...readiness, instances, self, config: view, peers, node, windingDown };
+    return { sealed: true, ...readiness, instances, self, config: view, peers, node, homeCheck, windingDown };
   }
 
   /** Renews what `PeerStatusService` knows of the other current guardians. */

@@ -1,5 +1,5 @@
 import { Module } from '@nestjs/common';
-import { PortalModule } from './portal/portal.module.js';
+import { HomeUpkeepModule } from './app-home/home-upkeep.module.js';
 import { AddressesController } from './addresses/addresses.controller.js';
 import { NewAddressService } from './addresses/new-address.service.js';
 import { CardCheckController } from './ceremony/card-check.controller.js';
@@ -25,7 +25,7 @@ import { ConfigViewService } from './config-view.service.js';
 
 /** Founding ceremony, instances, terms, URL announcements and federation status. */
 @Module({
-  imports: [PortalModule],
+  imports: [HomeUpkeepModule],
   controllers: [
     AddressesController,
     CardCheckController,

@@ -14,8 +14,6 @@ import {
 const TIMEOUT_MS = 10_000;
 /** Fits an escaped page of statements, or one claim with parcels for fifty guardians. */
 const MAX_RESPONSE_BYTES = 4 * 1024 * 1024;
-/** Limit for a file of a web app. */
-const MAX_FILE_BYTES = 24 * 1024 * 1024;
 
 /** Options of a request whose response can be large. It fails once it is a minute behind the minimum rate. */
 export const DOWNLOAD = { timeoutMs: 60_000, isDownload: true } as const;
@@ -83,25 +81,7 @@ export class NodeClient {
     throw last ?? noUrl();
   }
 
-  /**
-   * Downloads a file that a node serves to browsers, from its preferred URL. Returns null if there is no such file.
-   *
-   * @throws PeerUnreachableError if the node does not respond.
-   */
-  async download(urls: readonly string[], path: string, signal?: AbortSignal): Promise<Uint8Array | null> {
-    const [url] = this.#ordered(urls);
-    if (url === undefined) throw noUrl();
-    const headers = () => ({ 'accept-encoding': 'gzip' });
-    const { status, bytes } = await this.#send(
-      url,
-      path,
-      { method: 'GET', headers, signal, ...DOWNLOAD },
-      MAX_FILE_BYTES,
-    );
-    return status === 200 ? (bytes ?? null) : null;
-  }
-
-  #send(url: string, path: string, call: NodeCall, maxResponseBytes = MAX_RESPONSE_BYTES): Promise<PeerResponse> {
+  #send(url: string, path: string, call: NodeCall): Promise<PeerResponse> {
     return this.transport.send({
       method: call.method,
       url: `${url.replace(/\/+$/, '')}${path}`,
@@ -109,7 +89,7 @@ export class NodeClient {
       ...(call.body === undefined ? {} : { body: call.body }),
       timeoutMs: call.timeoutMs ?? TIMEOUT_MS,
       isDownload: call.isDownload,
-      maxResponseBytes,
+      maxResponseBytes: MAX_RESPONSE_BYTES,
       signal: call.signal,
     });
   }

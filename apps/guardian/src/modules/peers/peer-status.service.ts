@@ -16,9 +16,6 @@ interface PeerStatus {
   readonly clockDifferenceMs: number | null;
   readonly latencyMs: number | null;
   readonly softwareVersion: string | null;
-  /** Digest of the portal that it serves. */
-  readonly portalDigest: string | null;
-  readonly portalCheckedAt: number | null;
 }
 
 /** Measurements from one request to a peer. */
@@ -168,8 +165,6 @@ export class PeerStatusService {
         clockDifferenceMs: seen?.clockDifferenceMs ?? row?.clock_difference_ms ?? null,
         latencyMs: seen?.latencyMs ?? row?.latency_ms ?? null,
         softwareVersion: seen?.softwareVersion ?? row?.software_version ?? null,
-        portalDigest: row?.portal_digest ?? null,
-        portalCheckedAt: row?.portal_checked_at ?? null,
       };
     });
   }

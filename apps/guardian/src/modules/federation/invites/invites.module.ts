@@ -1,5 +1,4 @@
 import { Module } from '@nestjs/common';
-import { PortalModule } from '../portal/portal.module.js';
 import { FirstCopiesService } from './first-copies.service.js';
 import { InviteHandoverWorker } from './invite-handover.worker.js';
 import { InviteHandler, InviteRevocationHandler } from './invite.handler.js';
@@ -9,7 +8,6 @@ import { InvitesService } from './invites.service.js';
 
 /** Enrolment invites, and the copies that the first owner waits for. */
 @Module({
-  imports: [PortalModule],
   controllers: [InvitesController],
   providers: [
     FirstCopiesService,

@@ -9,7 +9,7 @@ const reject = defineProblems({
   PORTAL_NOT_SERVED: 404,
 });
 
-/** Lists the files and digest of this node's portal, so that anyone can compare them. */
+/** Lists the files and digest of the page that this node serves. */
 @Controller()
 export class PortalController {
   constructor(private readonly portal: PortalService) {}

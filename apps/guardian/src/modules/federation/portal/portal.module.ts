@@ -1,12 +1,11 @@
 import { Module } from '@nestjs/common';
 import { PortalController } from './portal.controller.js';
-import { PortalMonitorWorker } from './portal-monitor.worker.js';
 import { PortalService } from './portal.service.js';
 
-/** Publishes the portal's digest and monitors other guardians' copies. */
+/** Lists the files of the guardian's page, which installed copies fetch as an update. */
 @Module({
   controllers: [PortalController],
-  providers: [PortalService, PortalMonitorWorker],
+  providers: [PortalService],
   exports: [PortalService],
 })
 export class PortalModule {}

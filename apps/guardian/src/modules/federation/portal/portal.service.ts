@@ -1,7 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { PortalStatus } from '@wardkeep/operator';
 import { portalDigest, type PortalResponse } from '@wardkeep/protocol/internal';
-import { Clock } from '../../../platform/clock/clock.js';
 import { NodeConfig } from '../../../platform/config/node-config.js';
 import { AppFolder } from '../../../platform/web/app-folder.js';
 
@@ -10,10 +8,7 @@ import { AppFolder } from '../../../platform/web/app-folder.js';
 export class PortalService {
   readonly #folder: AppFolder;
 
-  constructor(
-    config: NodeConfig,
-    private readonly clock: Clock,
-  ) {
+  constructor(config: NodeConfig) {
     this.#folder = new AppFolder(config.portalApp);
   }
 
@@ -23,10 +18,5 @@ export class PortalService {
     if (files === null) return null;
     const list = [...files.values()];
     return { digest: portalDigest(list), files: list };
-  }
-
-  async portalStatus(): Promise<PortalStatus> {
-    const portal = await this.find();
-    return { digest: portal?.digest ?? null, checkedAt: this.clock.now(), matches: portal === null ? null : true };
   }
 }

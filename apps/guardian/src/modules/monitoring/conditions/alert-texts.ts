@@ -95,6 +95,11 @@ const es: AlertTexts = {
       remedy:
         'Renueve el certificado y recargue el proxy o el nodo que lo sirve. Averigüe por qué falló la renovación automática.',
     },
+    'home-down': {
+      summary: 'La dirección de la aplicación no responde',
+      remedy:
+        'Avise a quien la gestiona. Si no va a volver, publique la aplicación en otro sitio y acuerde la nueva dirección con los demás guardianes.',
+    },
     'peer-down': {
       summary: 'Otro guardián no está disponible',
       remedy: 'Contacte con su operador. Si el guardián no va a volver, sustitúyalo en una redistribución.',

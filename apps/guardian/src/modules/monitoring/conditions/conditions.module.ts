@@ -5,6 +5,7 @@ import { OutboxService } from '../../../platform/outbox/outbox.service.js';
 import { AuthModule } from '../../auth/auth.module.js';
 import { OperatorsRepository } from '../../auth/operators.repository.js';
 import { BackupsModule } from '../../backups/backups.module.js';
+import { HomeUpkeepModule } from '../../federation/app-home/home-upkeep.module.js';
 import { HealthModule } from '../../repair/health.module.js';
 import { MailFailureRepository } from '../../notifications/mail/mail-failure.repository.js';
 import { MailQueueService } from '../../notifications/mail/mail-queue.service.js';
@@ -37,6 +38,7 @@ import { ConditionsService } from './conditions.service.js';
 import { DeliveryCheckService } from './delivery-check.service.js';
 import { DirectAlertWorker } from './direct-alert.worker.js';
 import { FederationCheckService } from './federation-check.service.js';
+import { HomeOutageService } from './home-outage.service.js';
 import { MailLoginWorker } from './mail-login.worker.js';
 import { MachineCheckService } from './machine-check.service.js';
 import { StorageCheckService } from './storage-check.service.js';
@@ -64,6 +66,7 @@ const providersFor = (checks: Type<ConditionCheck>[]): Provider[] => [
     CopiesModule,
     CoverageModule,
     HealthModule,
+    HomeUpkeepModule,
     MailModule,
     OutlookModule,
     ReshareStateModule,
@@ -76,6 +79,7 @@ const providersFor = (checks: Type<ConditionCheck>[]): Provider[] => [
     ...providersFor([
       ...LOCAL_CHECKS,
       FederationCheckService,
+      HomeOutageService,
       AfterRestoreCheckService,
       StorageCheckService,
       SurvivalCheckService,
