@@ -1,6 +1,8 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import {
+  type FederationResponse,
+  parseEnvelopeOf,
   encodeInvite,
   openKit,
   parseFedimintWallet,
@@ -42,6 +44,17 @@ function defineTests(release: Release): void {
       expect(await frozen.at(index).get('/admin/v1/federation')).toMatchObject({ acting: true, config });
     }
     expect(kinds).toEqual(['file', 'passphrase', 'unseal-keys']);
+  });
+
+  it('knows the home of the app if the set has one, as the guardians signed it again after the reshare', async () => {
+    const { portal, epoch } = frozen.set;
+    for (const index of running) {
+      const { home = [] } = (await (await fetch(`${frozen.at(index).url}/v1/federation`)).json()) as FederationResponse;
+      const signed = new Set(
+        home.map((text) => parseEnvelopeOf(text, 'app-home').body).map((body) => `${body.epoch} ${body.url}`),
+      );
+      expect([...signed]).toEqual(portal.home === undefined ? [] : [`${epoch} ${portal.home}`]);
+    }
   });
 
   it('lets an operator log in', async () => {

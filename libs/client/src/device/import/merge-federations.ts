@@ -50,7 +50,8 @@ function withKnowledgeOf(own: FederationState, imported: FederationState): Feder
     highestEpoch: Math.max(own.highestEpoch, membership.current.epoch),
     ...(isAhead && { checkedAt: Math.min(own.checkedAt, imported.checkedAt), moved: imported.moved ?? own.moved }),
     ...(declared.size > 0 && { windingDown: [...declared.values()].map(({ text }) => text) }),
-    ...homeStateOf(membership, imported.home ?? [], own),
+    // A file has no trustworthy date, so the time in which former guardians' votes are taken counts as over.
+    ...homeStateOf(membership, imported.home ?? [], Infinity, own),
     token: own.token ?? imported.token,
   };
 }
