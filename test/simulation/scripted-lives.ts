@@ -8,6 +8,7 @@ import { CLAIMED_OWNER_LIVES } from './claimed-owner-lives.js';
 import { CLOCK_LIVES } from './clock-lives.js';
 import { COPY_LIVES } from './copy-lives.js';
 import { DEATH_CHECK_LIVES } from './death-check-lives.js';
+import { HOME_LIVES } from './home-lives.js';
 import { MEETING_LIVES } from './meeting-lives.js';
 import { NAME_LIVES } from './name-lives.js';
 import { QUORUM_LIVES } from './quorum-lives.js';
@@ -439,6 +440,7 @@ const OWNERS = {
   ...LIFE_EVENT_SCRIPTS,
   ...WALLET_LIVES,
   ...CLOCK_LIVES,
+  ...HOME_LIVES,
   ...CLAIMED_OWNER_LIVES,
   ...RENEWAL_LIVES,
 };
@@ -468,6 +470,7 @@ export const GROUPS = new Map(
     'faults-1': halfOfFaults(0),
     'faults-2': halfOfFaults(1),
     fires: FIRE_LIVES,
+    homes: HOME_LIVES,
     meetings: MEETING_LIVES,
     owners: OWNERS,
     quorums: QUORUM_LIVES,

@@ -1,5 +1,6 @@
 import { checkUp as runCheckUp } from '@wardkeep/client/internal';
 import { readHoldings } from '../invariants/holdings.js';
+import { checkHomeOn } from '../invariants/home.js';
 import { checkOwnersView } from '../invariants/truth.js';
 import { newestOf } from '../people.js';
 import { command, NO_ARGS } from './command.js';
@@ -26,6 +27,7 @@ export const checkUp = command({
     // During a reshare, guardians answer for different epochs.
     if (wasResharing) return;
     checkOwnersView(life, item, result);
+    await checkHomeOn(life, item.device);
     const healthy = result.backups.find(({ backupId }) => backupId === item.backupId)?.healthy ?? 0;
     // A node may repair a payload when a check-up makes it notice the damage.
     if (healthy > (await countIntact()) || (healthy < before && !version.isLost))

@@ -19,6 +19,7 @@ export { jumpClock } from './jump-clock.js';
 export { loseReports } from './lose-reports.js';
 export { emptyMailbox, fillMailbox } from './mailbox.js';
 export { misreport } from './misreport.js';
+export { moveHome } from './move-home.js';
 export { comeBack, goOffline, partition } from './outage.js';
 export { pause } from './pause.js';
 export { plant, plantOddParts } from './plant.js';

@@ -2,6 +2,7 @@ import type { Life } from '../life.js';
 import { checkVersionColumns } from './columns.js';
 import { fetchForecast } from './forecast.js';
 import { checkHoldings } from './holdings.js';
+import { checkHome } from './home.js';
 import { checkClaimantIsTold, checkMail } from './mail.js';
 import { checkPersonalData } from './personal-data.js';
 import { checkReleases } from './releases.js';
@@ -15,6 +16,7 @@ export async function audit(life: Life): Promise<void> {
     await checkHoldings(life);
     await checkPersonalData(life);
     await checkConfigSuite(life);
+    await checkHome(life);
   }
   await checkVersionColumns(life);
   for (const claim of life.owners.flatMap(({ claims }) => claims)) {

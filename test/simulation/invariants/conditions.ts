@@ -9,6 +9,7 @@ const CHECKED = [
   'quorum-lost',
   'quorum-at-risk',
   'peer-down',
+  'home-down',
   'stalled-reshare',
   'clock-skew',
   'version-skew',

@@ -22,6 +22,7 @@ export const INVARIANTS = {
   columns: 'the index columns of versions and claims equal their derivation',
   survival: 'the copies open everything that Health says would survive a fire, and old ones are deleted',
   suite: 'the first reshare after an upgrade switches to suite 2 for good, and new versions have that suite',
+  home: 'only q guardians move the home, it outlasts reshares, restores and fires, and a check-up learns it',
   erasure: 'deleted and replaced versions are erased, and stay erased',
   'personal-data': 'plans, claims and death notices are kept for their documented time, and then erased',
   departure: 'a guardian that has left erases its shares and payloads',

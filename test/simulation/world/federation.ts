@@ -3,7 +3,7 @@ import type { Suite } from '@wardkeep/protocol/internal';
 import { Violation } from '../invariants/violation.js';
 import type { FederationHistory } from '../oracle/history.js';
 import { Guardian, type Site } from './guardian.js';
-import { HOME } from './network.js';
+import { homeUrl } from './home-site.js';
 import { cards } from './product.js';
 import { skip, sleep } from './virtual-time.js';
 
@@ -35,6 +35,8 @@ export class Federation {
   /** When the first config of upgraded guardians began. */
   suite2Since = Infinity;
   readonly history: FederationHistory;
+  /** Every home that was proposed, oldest first, and whether q guardians signed it. */
+  readonly homes: { readonly url: string; readonly isAgreed: boolean }[] = [];
   readonly #all: Guardian[] = [];
   /** The guardians whose addresses each device has. */
   readonly #known = new WeakMap<ClientContext, readonly Guardian[]>();
@@ -96,12 +98,22 @@ export class Federation {
     for (const guardian of this.guardians) cards.push((await guardian.operate('GET', '/card')).card);
     for (const guardian of hadCopies ? this.guardians : []) await guardian.rememberCopies();
     const [first, ...others] = this.guardians as [Guardian, ...Guardian[]];
-    const proposal = { name: 'Simulated', cards, recoverThreshold: q, policies: { openEnrolment: true }, home: HOME };
+    const proposal = { name: 'Simulated', cards, recoverThreshold: q, policies: { openEnrolment: true } };
     const { configId } = await first.operate('POST', '/federation/propose', proposal);
     await sleep(POLL_MS);
-    for (const guardian of others) await guardian.operate('POST', '/federation/sign', { configId, home: HOME });
+    for (const guardian of others) await guardian.operate('POST', '/federation/sign', { configId });
     for (const guardian of this.guardians) await this.untilReady(guardian);
     this.beginEpoch(this.guardians, { epoch: 1, configId });
+    await this.signNewHome(this.guardians);
+  }
+
+  async signNewHome(signers: readonly Guardian[]): Promise<void> {
+    const url = homeUrl(this.homes.length + 1);
+    this.homes.push({ url, isAgreed: signers.length >= this.size.q });
+    for (const guardian of signers) {
+      await guardian.operate('POST', '/federation/home', { url, holder: 'Valley Software' });
+      await sleep(POLL_MS);
+    }
   }
 
   beginEpoch(guardians: Guardian[], config: Federation['current']): void {

@@ -1,7 +1,7 @@
 import { clientContext, type ClientContext, memoryStore, TransportError, systemClock } from '@wardkeep/client/internal';
-import { createHash } from 'node:crypto';
-import { encodeBodyWhole, portalDigest } from '@wardkeep/protocol/internal';
+import { encodeBodyWhole } from '@wardkeep/protocol/internal';
 import type { Guardian } from './guardian.js';
+import { serveHome } from './home-site.js';
 import { type Request, type Response, shedResponse } from './http.js';
 import { isReport } from './misreport.js';
 import { PeerUnreachableError } from './product.js';
@@ -11,17 +11,6 @@ const LATENCY_MS = 2;
 const SLOW_MS = 1500;
 /** A prime, so that over a life every kind of request and every guardian is hit. */
 const SHED_EVERY = 13;
-
-/** The app's home, which is always up. */
-export const HOME = { url: 'https://app.invalid', holder: 'Simulated supplier' };
-const APP_PAGE = Buffer.from('<meta name="application-name" content="Wardkeep" />');
-const FILES = [{ path: 'index.html', sha256: createHash('sha256').update(APP_PAGE).digest('hex') }];
-const BUILD = { digest: portalDigest(FILES), files: FILES };
-
-const serveHome = (path: string) =>
-  path === '/build.json'
-    ? { body: BUILD, bytes: Buffer.from(JSON.stringify(BUILD)) }
-    : { body: undefined, bytes: APP_PAGE };
 
 export interface Mail {
   readonly from: string;
@@ -80,7 +69,8 @@ export class Network {
     request: Omit<Request, 'path'> & { readonly url: string; readonly signal?: AbortSignal },
   ) {
     const { origin, pathname } = new URL(request.url);
-    if (origin === HOME.url) return { status: 200, ...serveHome(pathname), elapsedMs: LATENCY_MS };
+    const page = serveHome(request.url);
+    if (page !== null) return { ...page, elapsedMs: LATENCY_MS };
     if (this.isReshareSlow && pathname.startsWith('/peer/v1/reshare/')) await sleep(SLOW_MS);
     const isIsolated = this.isolated === from || this.isolated?.url === origin;
     const isLost = !from.isUp || isIsolated || (this.areReportsLost && isReport(pathname));
