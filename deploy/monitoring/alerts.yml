@@ -145,6 +145,13 @@ groups:
           summary: Another guardian is unavailable
           description: Contact its operator. If the guardian is gone for good, replace it in a reshare.
 
+      - alert: WardkeepHomeDown
+        expr: wardkeep_condition{condition="home-down"} == 1
+        labels: { severity: warning }
+        annotations:
+          summary: The app's home is down
+          description: Tell its holder. If it is gone for good, publish the app elsewhere and sign the new home.
+
       - alert: WardkeepRejectedWarning
         expr: wardkeep_condition{condition="rejected-warning"} == 1
         labels: { severity: warning }

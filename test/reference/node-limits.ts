@@ -67,7 +67,6 @@ export const OUTGOING: Constants = {
   'node.client.ts': {
     TIMEOUT_MS: 'Default time for a request to another node',
     MAX_RESPONSE_BYTES: 'Size of a JSON response',
-    MAX_FILE_BYTES: "Size of a file of another node's web app",
   },
   'http-peer.transport.ts': { MAX_VALUES: 'Values in a JSON response' },
 };
