@@ -66,7 +66,10 @@ export class HomeUpkeepWorker implements OnModuleInit, OnApplicationBootstrap {
     const { url, holder } = home;
     const own = votes.filter(({ by }) => by.configId === current.id && by.index === self.index);
     if (own.some(({ body }) => body.number === 1 && body.url === url && body.holder === holder)) return;
-    if (!isInformed) return this.#askPeers(membership, self.index);
+    if (!isInformed) {
+      this.#askPeers(membership, self.index);
+      return;
+    }
     const fields = { configId: current.id, number: 1, url, holder };
     await this.statements.publish(await this.federation.sign('app-home', fields, current));
   }
