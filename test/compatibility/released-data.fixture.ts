@@ -1,8 +1,6 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import {
-  type FederationResponse,
-  parseEnvelopeOf,
   encodeInvite,
   openKit,
   parseFedimintWallet,
@@ -46,15 +44,9 @@ function defineTests(release: Release): void {
     expect(kinds).toEqual(['file', 'passphrase', 'unseal-keys']);
   });
 
-  it('knows the home of the app if the set has one, as the guardians signed it again after the reshare', async () => {
-    const { portal, epoch } = frozen.set;
-    for (const index of running) {
-      const { home = [] } = (await (await fetch(`${frozen.at(index).url}/v1/federation`)).json()) as FederationResponse;
-      const signed = new Set(
-        home.map((text) => parseEnvelopeOf(text, 'app-home').body).map((body) => `${body.epoch} ${body.url}`),
-      );
-      expect([...signed]).toEqual(portal.home === undefined ? [] : [`${epoch} ${portal.home}`]);
-    }
+  it('knows the home of the app if the set has one, and otherwise none', async () => {
+    for (const index of running)
+      expect((await frozen.at(index).get('/admin/v1/federation')).homeCheck?.url).toBe(frozen.set.portal.home);
   });
 
   it('lets an operator log in', async () => {
