@@ -1,5 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import { parseArgs } from 'node:util';
+import { firstVisit } from './device/first-visit.js';
 import { device } from './device/section.js';
 import { enrolment, fifteenGuardians, fiftyGuardians, headlineLatency } from './enrolment/section.js';
 import { runSections } from './frame/run-sections.js';
@@ -26,6 +27,7 @@ const GROUPS = new Map<Section, string>([
   [fiftyGuardians, 'the same at 26-of-50'],
   [device, 'the same in a browser, in embedded engines and from Rust'],
   [hostile, 'the same while the federation is under attack'],
+  [firstVisit, 'the app’s first screens and a whole enrolment at 400 kbit/s'],
   [throughput, 'the enrolments that one node commits in a second'],
   [load, 'rates and latency of one node, up to overload'],
   [loadMaintenance, 'check-ups and vetoes while a node writes a share file or reshares'],

@@ -1,117 +1,117 @@
-import { execFile } from 'node:child_process';
-import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { promisify } from 'node:util';
+import type { Page } from 'playwright-core';
 import { ROOT } from '#scripts/processes.mjs';
 import { launchProfile } from '../../browser/harness/chromium.js';
+import { clickContinue, typeIdentity, typeMemorable, typeNote } from '../../browser/harness/portal-steps.js';
 import { overSlowLine, type Traffic } from '../../browser/harness/slow-line.js';
-import { buildCommit } from '../../compatibility/build-commit.js';
-import { guardianOf } from '../../compatibility/programs.js';
+import { serveWithGzip } from '../../browser/harness/static-host.js';
 import { RunningFederation } from '../../e2e/harness/index.js';
+import { newIdentity } from '../../e2e/support/claims/index.js';
 import { median } from '../frame/median.js';
-import { type Goal, type Row, rowOf } from '../frame/row.js';
-import type { BenchOptions } from '../frame/section.js';
+import { type Row, rowOf } from '../frame/row.js';
+import type { Section } from '../frame/section.js';
 
-const BASELINE = '6b6911d9';
-/** The last version in which a newcomer waited for the guardians' names before she could do anything. */
-const INVITE_BASELINE = '112174ee';
+const UNITS = ['ms', 'requests', 'bytes'] as const;
 
-/** What the page has at each stage, in every version. */
-const STAGES = {
-  'first screen': 'a[href="#/protect"]',
-  'start page with React': 'main details',
-  // Her name, or in the baseline the box beside the fingerprint. The invite's own field is hidden while a link opens.
-  'first field of an invite link': 'main input[autocomplete=given-name], main section input[type=checkbox]',
-  'guardians of an invite link': 'main section input[type=checkbox], main input[type=radio]',
-};
-type Stage = keyof typeof STAGES;
+interface Stage {
+  readonly name: string;
+  /** What the visitor does first, as fast as a script can. */
+  readonly act?: (page: Page) => Promise<void>;
+  /** What the page then has. */
+  readonly selector: string;
+  /** Upper limits. The line decides the time, so it needs no yardstick of the machine. */
+  readonly goals?: Partial<Record<(typeof UNITS)[number], number>>;
+}
+
 type Sample = Traffic & { readonly stage: Stage; readonly ms: number };
 
-type Unit = 'ms' | 'requests' | 'bytes';
+const START: readonly Stage[] = [
+  { name: 'start page', selector: 'a[href="#/protect"]', goals: { ms: 3000, requests: 10, bytes: 150_000 } },
+  { name: 'start page with React', selector: 'main details' },
+];
 
-const GOALS: Partial<Record<Stage, Partial<Record<Unit, Goal>>>> = {
-  'first screen': { ms: { atMost: 0.333 }, requests: { atMost: 10 }, bytes: { atMost: 150_000 } },
-  'first field of an invite link': { ms: { atMost: 0.5 } },
-};
+/** The page of a warning's link needs the same files with keys and without. */
+const BACKUPS: readonly Stage[] = [{ name: 'My backups', selector: '#content a[href="#/protect"]' }];
 
-/** A way into the portal, and the commit to which it is compared. */
-const VISITS = [
-  { baseline: BASELINE, isInvited: false, stages: ['first screen', 'start page with React'] },
+const INVITE: readonly Stage[] = [
+  { name: 'invite, guardians', selector: '.portal-welcome h2', goals: { ms: 8250, bytes: 303_000 } },
+  { name: 'invite, name field', selector: 'input[autocomplete=given-name]', goals: { ms: 9000 } },
   {
-    baseline: INVITE_BASELINE,
-    isInvited: true,
-    stages: ['first field of an invite link', 'guardians of an invite link'],
+    name: 'invite, she can continue',
+    act: (page) => typeIdentity(page, newIdentity()),
+    selector: 'main input[value=inPerson]',
   },
-] as const;
-type Visit = (typeof VISITS)[number];
+  {
+    name: 'invite, secret field',
+    async act(page) {
+      await page.getByRole('radio', { name: 'A guardian, in person' }).check();
+      await clickContinue(page);
+    },
+    selector: 'main input[value=note]',
+  },
+  {
+    name: 'invite, protected',
+    async act(page) {
+      await typeNote(page, 'the deed is in the tin box');
+      await typeMemorable(page, 'the green kettle at Enugu');
+      await page.getByRole('button', { name: 'Protect it now' }).click();
+    },
+    selector: '.portal-tick',
+  },
+];
 
-async function buildBaseline(commit: string): Promise<string> {
-  const root = await buildCommit(commit);
-  const cwd = join(root, 'apps/portal');
-  if (existsSync(join(cwd, 'dist/index.html'))) return root;
-  const vite = join(existsSync(join(root, 'node_modules/vite')) ? root : ROOT, 'node_modules/vite/bin/vite.js');
-  await promisify(execFile)(process.execPath, [vite, 'build'], {
-    cwd,
-    env: { ...process.env, NODE_ENV: 'production' },
-  });
-  return root;
-}
-
-function visit(federation: RunningFederation, fragment: string, stages: readonly Stage[]): Promise<Sample[]> {
-  const urls = federation.nodes.map(({ url }) => url);
-  return overSlowLine(urls, launchProfile, async (browser, traffic) => {
+function visit(link: string, guardians: readonly string[], stages: readonly Stage[]): Promise<Sample[]> {
+  return overSlowLine([link, ...guardians], launchProfile, async (browser, traffic) => {
     const page = await browser.newPage();
+    page.setDefaultTimeout(60_000);
     const startedAt = performance.now();
-    await page.goto(`${federation.at(1).url}/${fragment}`, { waitUntil: 'commit' });
-    const samples: Sample[] = [];
-    for (const stage of stages) {
+    await page.goto(link, { waitUntil: 'commit' });
+    const reach = async (stage: Stage): Promise<Sample> => {
       // A locator would look only twice a second.
-      const options = { polling: 20, timeout: 120_000 };
-      await page.waitForFunction((selector) => document.querySelector(selector), STAGES[stage], options);
-      samples.push({ stage, ms: performance.now() - startedAt, ...traffic() });
+      await page.waitForFunction((selector) => document.querySelector(selector), stage.selector, { polling: 20 });
+      return { stage, ms: performance.now() - startedAt, ...traffic() };
+    };
+    // Stages that need no action may come in any order.
+    const samples = await Promise.all(stages.filter(({ act }) => act === undefined).map(reach));
+    for (const stage of stages) {
+      if (stage.act === undefined) continue;
+      await stage.act(page);
+      samples.push(await reach(stage));
     }
     return samples;
   });
 }
 
-async function measureCheckout(root: string, { isInvited, stages }: Visit, rounds: number): Promise<Sample[]> {
-  const environment = { WARDKEEP_PORTAL_APP: join(root, 'apps/portal/dist') };
-  const federation = await RunningFederation.found({ guardians: 3, program: guardianOf(root), environment });
-  try {
-    const { code } = await federation.createInvite();
-    const samples: Sample[] = [];
-    for (let round = 0; round < rounds; round += 1) {
-      samples.push(...(await visit(federation, isInvited ? `#${code}` : '', stages)));
+function rowsOf(stage: Stage, samples: readonly Sample[]): Row[] {
+  return UNITS.map((unit) => {
+    const value = median(samples.filter((sample) => sample.stage === stage).map((sample) => sample[unit]));
+    const atMost = stage.goals?.[unit];
+    const name = unit === 'ms' ? stage.name : `${stage.name}: ${unit}`;
+    return rowOf({ name, unit, value }, null, atMost === undefined ? null : { atMost });
+  });
+}
+
+/** Visits to the app with an empty cache, at 400 kbit/s and 400 ms. `WARDKEEP_TEST_APP` names another build of the app. */
+export const firstVisit: Section = {
+  name: 'first-visit',
+  async measure({ quick, say }) {
+    const home = await serveWithGzip(process.env.WARDKEEP_TEST_APP ?? join(ROOT, 'apps/portal/dist'));
+    let federation: RunningFederation | undefined;
+    try {
+      federation = await RunningFederation.found({ guardians: 3 });
+      const guardians = federation.nodes.map(({ url }) => url);
+      const samples: Sample[] = [];
+      for (let round = 1; round <= (quick ? 1 : 3); round += 1) {
+        say(`  round ${String(round)}`);
+        const { code } = await federation.createInvite();
+        samples.push(...(await visit(`${home.url}#${code}`, guardians, INVITE)));
+        samples.push(...(await visit(home.url, guardians, START)));
+        samples.push(...(await visit(`${home.url}#/backups`, guardians, BACKUPS)));
+      }
+      return [...INVITE, ...START, ...BACKUPS].flatMap((stage) => rowsOf(stage, samples));
+    } finally {
+      await federation?.close();
+      await home.close();
     }
-    return samples;
-  } finally {
-    await federation.close();
-  }
-}
-
-async function compare(way: Visit, rounds: number): Promise<Row[]> {
-  const before = await measureCheckout(await buildBaseline(way.baseline), way, rounds);
-  const now = await measureCheckout(ROOT, way, rounds);
-  return way.stages.flatMap((stage) =>
-    (['ms', 'requests', 'bytes'] as const).flatMap((unit) => {
-      const figure = (of: string, samples: readonly Sample[]) => ({
-        name: `${of}, ${stage}${unit === 'ms' ? '' : `: ${unit}`}`,
-        unit,
-        value: median(samples.filter((sample) => sample.stage === stage).map((sample) => sample[unit])),
-      });
-      const baseline = figure(`portal of ${way.baseline}`, before);
-      const goal = GOALS[stage]?.[unit] ?? null;
-      return [rowOf(baseline), rowOf(figure('portal', now), unit === 'ms' ? baseline : null, goal)];
-    }),
-  );
-}
-
-/** First visits to the portal at 400 kbit/s and 400 ms, beside the same visits to a baseline's own nodes. */
-export async function measureFirstVisit({ quick, say }: BenchOptions): Promise<Row[]> {
-  const rows: Row[] = [];
-  for (const way of VISITS) {
-    say(`  first visit${way.isInvited ? ' by invite' : ''}, at ${way.baseline} and now`);
-    rows.push(...(await compare(way, quick ? 1 : 3)));
-  }
-  return rows;
-}
+  },
+};

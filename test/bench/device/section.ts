@@ -9,7 +9,6 @@ import { openChromium } from './chromium-engine.js';
 import { measureCrate } from './crate.js';
 import { DelayedLink, SET_UP_ROUND_TRIPS, type SeenRequest } from './delayed-link.js';
 import type { Engine, OpenEngine } from './engine.js';
-import { measureFirstVisit } from './first-visit.js';
 import { openPortable } from './portable-engine.js';
 
 const ENGINES: Readonly<Record<string, OpenEngine>> = {
@@ -34,7 +33,6 @@ type Round = Record<'enrolment' | 'joining' | 'recovery' | 'afterStatus', Sample
 export const device: Section = {
   name: 'device',
   async measure({ quick, say }, part) {
-    await part('first visit', () => measureFirstVisit({ quick, say }));
     const federation = await BenchFederation.found(4);
     const urls = federation.nodes.map(({ url }) => url);
     const link = await DelayedLink.open(urls, ROUND_TRIP_MS);
