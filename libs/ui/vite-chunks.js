@@ -34,8 +34,11 @@ async function link(bundle, bootFile, target) {
 /** Chunks are rewritten after they are named, and browsers keep a name's content for a year. */
 const hashOf = (target) => `${version} ${target.join()} ${readFileSync(new URL(import.meta.url), 'utf8')}`;
 
-/** For a page, whose only script becomes the app's `src/boot/boot.ts`. */
-export const repeatablePageChunks = (target) => ({
+/**
+ * For a page, whose only script becomes the app's `src/boot/boot.ts`. The page itself asks for the chunk named `early`, which
+ * then uses the line while the boot script's requests are on their way.
+ */
+export const repeatablePageChunks = (target, early) => ({
   name: 'repeatable-page-chunks',
   apply: 'build',
   enforce: 'post',
@@ -46,9 +49,13 @@ export const repeatablePageChunks = (target) => ({
       const { boot } = await link(bundle, join(this.environment.config.root, 'src/boot/boot.ts'), target);
       const fileName = this.getFileName(this.emitFile({ type: 'asset', name: 'boot.js', source: boot }));
       const page = bundle['index.html'];
+      const chunk = Object.values(bundle).find(({ type, name }) => type === 'chunk' && name === early);
+      const preloads = (chunk === undefined ? [] : [chunk.fileName, ...chunk.imports])
+        .map((name) => `    <link rel="preload" as="script" fetchpriority="low" href="./${name}">\n`)
+        .join('');
       page.source = String(page.source)
         .replace(/\s*<script type="module"[^>]*><\/script>/g, '')
-        .replace('</head>', `  <script defer src="./${fileName}"></script>\n  </head>`);
+        .replace('</head>', `  <script defer src="./${fileName}"></script>\n${preloads}  </head>`);
     },
   },
 });

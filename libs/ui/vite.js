@@ -3,6 +3,7 @@ import browserslist from 'browserslist';
 import { appendFileSync } from 'node:fs';
 import { isAbsolute, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { build } from 'vite';
 import { repeatablePageChunks, repeatableWorkerChunks } from './vite-chunks.js';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
@@ -53,15 +54,35 @@ const hotMessages = {
   },
 };
 
+/**
+ * Gives a module named `*.alone.ts` its own copy of all that it imports, except zod. A shared module holds whatever any screen
+ * uses of it, and would make this one wait for the chunks of those screens, or them for this one.
+ */
+const bundleAlone = {
+  name: 'bundle-alone',
+  apply: 'build',
+  load: {
+    filter: { id: /\.alone\.ts$/ },
+    async handler(input) {
+      const { root, logLevel } = this.environment.config;
+      const rolldownOptions = { input, checks, external: ['zod'], preserveEntrySignatures: 'strict' };
+      const options = { target, write: false, minify: false, modulePreload: false, rolldownOptions };
+      const { output } = await build({ root, logLevel, configFile: false, plugins: [listModules()], build: options });
+      return output[0].code;
+    },
+  },
+};
+
 const WORD_LISTS = /bip39[\\/]wordlists[\\/](?!english)|(slip39|monero)-words\.js$/;
 
 /**
  * A few large chunks, because each request costs a round trip. A module goes to the first group that matches it or one of its
  * importers. `src/loading/chunk-loader.ts` says what `optional-` means.
  */
-const chunking = (groups) => ({
+const chunking = (groups, early) => ({
   codeSplitting: {
     groups: [
+      ...(early === undefined ? [] : [early]),
       { name: 'initial', tags: ['$initial'] },
       { name: 'optional-words', test: WORD_LISTS },
       ...groups,
@@ -74,14 +95,22 @@ const chunking = (groups) => ({
 
 /**
  * Vite settings of both apps: a folder that works from any place, with the same bytes for the same sources.
- * @param {{ port: number, proxy?: Record<string, string>, groups?: { name: string, test: RegExp }[] }} options port of the
- *   development server, what it hands on, and the app's own chunks
+ * @typedef {{ name: string, test: RegExp }} Group
+ * @param {{ port: number, proxy?: Record<string, string>, groups?: Group[], early?: Group }} options port of the
+ *   development server, what it hands on, the app's own chunks, and a part of its first chunk that can run before the rest
  * @returns {import('vite').UserConfig} the settings
  */
-export function appConfig({ port, proxy = {}, groups = [] }) {
+export function appConfig({ port, proxy = {}, groups = [], early }) {
   return {
     base: './',
-    plugins: [react(), listModules(), adviseWithoutScript, hotMessages, repeatablePageChunks(target)],
+    plugins: [
+      react(),
+      listModules(),
+      adviseWithoutScript,
+      hotMessages,
+      bundleAlone,
+      repeatablePageChunks(target, early?.name),
+    ],
     worker: {
       format: 'es',
       plugins: () => [listModules(), repeatableWorkerChunks(target)],
@@ -98,7 +127,7 @@ export function appConfig({ port, proxy = {}, groups = [] }) {
       cssCodeSplit: false,
       chunkSizeWarningLimit: 1500,
       reportCompressedSize: false,
-      rolldownOptions: { checks, output: chunking(groups) },
+      rolldownOptions: { checks, output: chunking(groups, early) },
     },
     server: { host: '127.0.0.1', port, strictPort: true, proxy },
   };

@@ -78,6 +78,7 @@ describe('when a newcomer accepts every default', () => {
     await newcomer();
     await openInvite();
     await heading('Valley mint');
+    await page.getByRole('radio', { name: 'A guardian, in person' }).waitFor();
     const journey = await Journey.start(page);
     await passWelcome(page, AMINA);
     await page.getByRole('textbox', { name: 'Wallet seed' }).fill(SEED);

@@ -93,6 +93,7 @@ describe('when an invite is scanned', () => {
   it('applies the invite at once, and removes it from the address bar and the history', async () => {
     protecting = await (await newPerson()).open(invite);
     await heading(protecting, 'Valley mint');
+    await protecting.getByLabel('Your surname').waitFor();
     expect(await historyOf(protecting)).not.toContain('wk1');
   });
 

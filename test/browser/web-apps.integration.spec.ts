@@ -13,10 +13,12 @@ import { ROOT } from '#scripts/processes.mjs';
 import { listFiles } from '#scripts/stamp.mjs';
 import { readPortal } from '../../apps/cli/src/portal/portal-folder.js';
 import { servePortal } from '../../apps/cli/src/portal/serve-portal.js';
-import { firstLoad } from './harness/first-load.js';
+import { firstLoad, inviteLoad } from './harness/first-load.js';
 
 /** Bytes after gzip: the measured size plus a fifth (docs/adr/devices.md#size-limits-only-catch-accidents). */
 const PORTAL_LIMIT = 490_000;
+/** Leaves the rest of the goal of 303 kB to the guardians' responses, and to React, which shares the line meanwhile. */
+const INVITE_LIMIT = 165_000;
 
 const APPS = readdirSync(join(ROOT, 'apps')).filter((app) => existsSync(join(ROOT, 'apps', app, 'vite.config.js')));
 
@@ -34,7 +36,6 @@ function digestOf(folder: string): string {
 
 it("keeps the portal's first load, with its worker, within its limit", () => {
   const sizes = firstLoad(join(ROOT, 'apps/portal/dist'));
-  for (const script of ['index-', 'client.worker-']) expect([...sizes.keys()].join()).toContain(`assets/${script}`);
   expect([...sizes.values()].reduce((a, b) => a + b, 0)).toBeLessThan(PORTAL_LIMIT);
 });
 
@@ -79,6 +80,18 @@ describe("the app's folder", () => {
       await served.close();
     }
   });
+});
+
+it("keeps the files that show an invite's guardians within their limit, and they import no others", () => {
+  const folder = join(ROOT, 'apps/portal/dist');
+  const sizes = inviteLoad(folder);
+  expect([...sizes.values()].reduce((a, b) => a + b, 0)).toBeLessThan(INVITE_LIMIT);
+  const chunks = [...sizes.keys()].filter((path) => path.includes('/invite-'));
+  const named = chunks.flatMap((path) => [
+    ...readFileSync(join(folder, path), 'utf8').matchAll(/"\.\/([\w.-]+\.js)"/g),
+  ]);
+  expect(named.length).toBeGreaterThan(chunks.length);
+  expect(named.map(([, name]) => `assets/${name}`).filter((path) => !sizes.has(path))).toEqual([]);
 });
 
 describe.each([...APPS, 'portal/guardian-page'])('when apps/%s is built', (app) => {

@@ -3,6 +3,8 @@ import '@wardkeep/client/browser/no-eval';
 import { AppProviders, createQueries, startMessages } from '@wardkeep/ui';
 import { createRoot } from 'react-dom/client';
 import { HashRouter } from 'react-router';
+// Reads the invite before the next module takes it from the address bar.
+import './boot/invite-reader.js';
 import './links/opened-link.js';
 import { App } from './app.js';
 import { en, es, later } from './messages/index.js';

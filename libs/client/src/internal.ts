@@ -61,6 +61,7 @@ export * from './executor/estate-record.js';
 export * from './executor/join-claim.js';
 export * from './executor/join-status.js';
 export * from './executor/open-items.js';
+export { askingAhead } from './federation/ask-ahead.js';
 export * from './federation/check-invite.js';
 export * from './federation/fedimint-invite.js';
 export * from './federation/find-federation.js';

@@ -2,18 +2,17 @@
 import { ICON_PATHS, type IconName, LANGUAGE_KEY, LANGUAGES, preferredLanguage } from '@wardkeep/ui/boot';
 import { shell as shellEn, start as startEn } from '../messages/en.json';
 import { shell as shellEs, start as startEs } from '../messages/es.json';
+import { welcome as welcomeEn } from '../messages/forms.en.json';
+import { welcome as welcomeEs } from '../messages/forms.es.json';
 import { MAIN_ACTIONS } from '../start/main-actions.js';
+import { element } from './element.js';
+import { drawGuardians, type InvitePreview, PREVIEW_EVENT } from './invite-preview.js';
 
-const TEXTS = { en: { shell: shellEn, start: startEn }, es: { shell: shellEs, start: startEs } };
+const TEXTS = {
+  en: { shell: shellEn, start: startEn, welcome: welcomeEn },
+  es: { shell: shellEs, start: startEs, welcome: welcomeEs },
+};
 type Texts = typeof TEXTS.en;
-
-function element(tag: string, attributes: Readonly<Record<string, string>>, ...children: (Node | string)[]): Element {
-  const isDrawing = tag === 'svg' || tag === 'path';
-  const made = isDrawing ? document.createElementNS('http://www.w3.org/2000/svg', tag) : document.createElement(tag);
-  for (const [name, value] of Object.entries(attributes)) made.setAttribute(name, value);
-  made.append(...children);
-  return made;
-}
 
 const icon = (name: IconName, width: string): Element =>
   element('svg', { width, viewBox: '0 0 24 24', 'aria-hidden': 'true' }, element('path', { d: ICON_PATHS[name] }));
@@ -31,12 +30,28 @@ function startPage({ start }: Texts): Element[] {
   ];
 }
 
-const openingPage = ({ shell, start }: Texts): Element[] => [
-  element('h1', {}, start.opening.title),
-  element('p', {}, start.text),
+const stillLoading = ({ shell, start }: Texts): Element[] => [
   element('p', {}, start.opening.text),
   element('progress', { class: 'ward-starting', 'aria-label': shell.loading }),
 ];
+
+let preview: InvitePreview | null = null;
+window.addEventListener(PREVIEW_EVENT, (event) => (preview = (event as CustomEvent<InvitePreview>).detail));
+const openedHash = window.location.hash;
+
+function pageOf(texts: Texts): Element[] {
+  const { hash } = window.location;
+  const { start, welcome } = texts;
+  if (['', '#/'].includes(hash)) return startPage(texts);
+  if (preview === null || hash !== openedHash)
+    return [element('h1', {}, start.opening.title), element('p', {}, start.text), ...stillLoading(texts)];
+  const guardians = drawGuardians(preview, welcome.idea, preferredLanguage());
+  return [
+    element('h1', {}, welcome.title),
+    element('div', { class: 'portal-welcome' }, ...guardians),
+    ...stillLoading(texts),
+  ];
+}
 
 function languageSwitch({ start }: Texts, onChange: () => void): Element {
   const options = Object.entries(LANGUAGES).map(([value, name]) => element('option', { value }, name));
@@ -59,16 +74,16 @@ function navigate(hash: string): void {
 
 export function showFirstScreen(root: HTMLElement): void {
   const screen = element('div', { class: 'portal-first' });
+  const main = element('main', { class: 'portal-main' });
+  // Leaves the header alone, where she may be choosing a language.
+  const drawPage = (): void => main.replaceChildren(...pageOf(TEXTS[preferredLanguage()]));
   const draw = (): void => {
     if (!screen.isConnected) return;
     document.documentElement.lang = preferredLanguage();
     const texts = TEXTS[preferredLanguage()];
     const brand = element('span', { class: 'portal-brand' }, icon('shield', '26'), texts.shell.product);
-    const page = ['', '#/'].includes(window.location.hash) ? startPage : openingPage;
-    screen.replaceChildren(
-      element('header', { class: 'portal-header' }, brand, languageSwitch(texts, draw)),
-      element('main', { class: 'portal-main' }, ...page(texts)),
-    );
+    screen.replaceChildren(element('header', { class: 'portal-header' }, brand, languageSwitch(texts, draw)), main);
+    drawPage();
   };
   screen.addEventListener('click', (event) => {
     const link = (event.target as Element).closest('a');
@@ -76,7 +91,7 @@ export function showFirstScreen(root: HTMLElement): void {
     event.preventDefault();
     navigate(link.hash);
   });
-  window.addEventListener('popstate', draw);
+  for (const event of ['popstate', PREVIEW_EVENT]) window.addEventListener(event, drawPage);
   root.replaceChildren(screen);
   draw();
 }

@@ -7,8 +7,8 @@ import { useSessionState } from '../backups/enrolment/session-state.js';
 import { useOverview } from '../device/use-overview.js';
 import { InstallFirst } from './install-first.js';
 import { flowToInstallFor } from './install-flow.js';
+import { Opening } from './opening.js';
 import { OtherBrowser } from './other-browser.js';
-import { Waiting } from './waiting.js';
 
 interface Props {
   readonly isEmbedded: boolean;
@@ -23,7 +23,7 @@ export default function BeforeFirstKey({ isEmbedded, shouldInstall, children }: 
   const overview = useOverview();
   const [staysEmbedded, setStaysEmbedded] = useSessionState('wardkeep-embedded-skipped', false);
   const [staysInBrowser, setStaysInBrowser] = useSessionState('wardkeep-install-skipped', false);
-  if (!overview.isFetched) return <Waiting />;
+  if (!overview.isFetched) return <Opening />;
   // If the state cannot be read, the page itself reports the error.
   const flow = overview.data === undefined ? null : flowToInstallFor(pathname, overview.data);
   if (flow === null) return children;

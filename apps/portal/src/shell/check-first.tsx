@@ -1,9 +1,10 @@
 import { ErrorNotice, Page } from '@wardkeep/ui';
-import { lazy } from 'react';
+import { lazy, Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Outlet, useLocation } from 'react-router';
 import { checkWorker } from '../device/client.js';
 import { isInstalled } from './installed.js';
+import { Opening } from './opening.js';
 import { isIos, looksEmbedded } from './platform.js';
 import { useWebAssemblyCheck } from './use-webassembly-check.js';
 import { Waiting } from './waiting.js';
@@ -39,9 +40,11 @@ export function CheckFirst(): React.JSX.Element {
     <>
       {MAY_NEED_WEBASSEMBLY.test(pathname) ? <ErrorNotice error={refusal} /> : null}
       {isEmbedded || shouldInstall ? (
-        <BeforeFirstKey {...{ isEmbedded, shouldInstall }}>
-          <Outlet />
-        </BeforeFirstKey>
+        <Suspense fallback={<Opening />}>
+          <BeforeFirstKey {...{ isEmbedded, shouldInstall }}>
+            <Outlet />
+          </BeforeFirstKey>
+        </Suspense>
       ) : (
         <Outlet />
       )}

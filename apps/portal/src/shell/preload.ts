@@ -2,7 +2,7 @@ import type { i18n } from 'i18next';
 import { portalClient } from '../device/client.js';
 
 /** Leaves a slow line to the requests with which a link finds its guardians. */
-const PAUSE_MS = 2000;
+const PAUSE_MS = 1000;
 
 /** Loads the rest of the portal while the user reads, in the order in which she needs it. Each import stands for its chunk. */
 export async function preload(messages: i18n): Promise<void> {
@@ -13,5 +13,6 @@ export async function preload(messages: i18n): Promise<void> {
     import('../backups/enrolment/join-step.js'),
   ]);
   await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
+  await import('../backups/enrolment/protect-steps.js');
   await import('../backups/backups-page.js');
 }

@@ -4,6 +4,7 @@
  */
 import type { FederationId, FedimintWallet, IdentityInput } from '@wardkeep/protocol/internal';
 import type { Recovered, RecoverInput } from '../claimant/recover.js';
+import { askingAhead } from '../federation/ask-ahead.js';
 import type { FedimintMeta } from '../federation/fedimint-invite.js';
 import { findFederation as findMembership, findLinkedFederation as findLinked } from '../federation/find-federation.js';
 import { InputError, openFederation, type ClientContext } from '../core/index.js';
@@ -127,7 +128,7 @@ export const join = async (context: WorkerContext, invite: string) =>
   federationView(context, await joinFederation(context, invite));
 
 export const joinVia = async (context: WorkerContext, invite: string, urls: readonly string[]) =>
-  federationView(context, await joinFederationVia(context, invite, urls));
+  federationView(context, await joinFederationVia(askingAhead(context, invite), invite, urls));
 
 export const reconnect = async (context: WorkerContext, federationId: FederationId, urls: readonly string[]) =>
   federationView(context, await reconnectFederation(context, federationId, urls));

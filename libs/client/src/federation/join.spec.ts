@@ -23,7 +23,8 @@ import {
   type TestFederation,
 } from '@wardkeep/testing';
 import { clientContext, memoryStore, openFederation, readState, type DeviceStore } from '../core/index.js';
-import { join } from './join.js';
+import { askingAhead } from './ask-ahead.js';
+import { join, verifyInvite } from './join.js';
 import { refreshFederation } from '../core/refresh-federation.js';
 import { withClocks } from '../core/guardian-clocks.fixture.js';
 
@@ -97,6 +98,34 @@ describe('when a device joins by invite', () => {
     const { context, joins } = setUp([1, 2, 3]);
     await expect(joins(inviteTo(federation))).rejects.toThrowCode('TOO_FEW_GUARDIANS');
     expect((await readState(context)).federations).toEqual([]);
+  });
+});
+
+describe('when an invite is verified with memberships that were asked for ahead', () => {
+  function verifyAhead({ clock, context }: ReturnType<typeof setUp>, invite = inviteTo(federation)) {
+    return clock.drive(verifyInvite(askingAhead(context, invite), invite));
+  }
+
+  it('fetches each membership once, and stores nothing', async () => {
+    const world = setUp([4, 5]);
+    expect((await verifyAhead(world)).current.id).toBe(federation.config.id);
+    const asked = world.nodes.requests.filter(({ url }) => url.startsWith(urlOf(1)));
+    expect(asked.map(({ path }) => path)).toEqual(['/v1/federation', '/v1/federation/currency']);
+    expect(await world.context.store.load()).toBeNull();
+  });
+
+  it('needs q freshness proofs, and the federation and config that the invite names', async () => {
+    await expect(verifyAhead(setUp([1, 4, 5]))).rejects.toMatchObject({ needed: 3, got: 2 });
+    await expect(verifyAhead(setUp(), inviteTo(other))).rejects.toThrowCode('WRONG_FEDERATION');
+    const otherConfig = inviteTo(federation, { configHash: new Uint8Array(32) });
+    await expect(verifyAhead(setUp(), otherConfig)).rejects.toThrowCode('WRONG_CONFIG');
+  });
+
+  it('asks again a node whose first request failed', async () => {
+    const world = setUp([1, 2, 3]);
+    const verified = verifyAhead(world);
+    for (const [url, script] of honestNodes(federation)) world.nodes.nodes.set(url, script);
+    expect((await verified).current.id).toBe(federation.config.id);
   });
 });
 

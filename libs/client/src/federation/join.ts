@@ -29,9 +29,7 @@ import {
 } from '../core/index.js';
 import { verifiedMembershipInSteps } from '../core/merge-memberships.js';
 import { recordingSplits, stateOf, withFederation } from '../core/refresh-federation.js';
-
-/** Number of an invite's nodes to ask at first. Others are added when one is slow or fails. */
-const FIRST_WAVE = 3;
+import { FIRST_WAVE } from './ask-ahead.js';
 
 /**
  * Joins the federation of an invite: fetches its membership, verifies the chain from the federation id, and collects
@@ -154,6 +152,14 @@ export async function confirmAndStore(context: ClientContext, found: DiscoveredF
     });
   });
   return federation;
+}
+
+/** Verifies an invite's federation as {@link join} does on a new device, and throws as it does, but uses no stored state. */
+export async function verifyInvite(context: ClientContext, inviteText: string): Promise<Membership> {
+  const invite = parseInvite(inviteText);
+  const federationId = federationIdField.parse(encodeBase64url(invite.federationId));
+  const found = await findMembership(context, invite.guardianUrls, invite, federationId, invite.epoch);
+  return (await confirmCurrent(context, found.membership, found.announcements, found.nodes)).membership;
 }
 
 interface FoundMembership {

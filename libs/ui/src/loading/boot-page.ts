@@ -38,12 +38,19 @@ async function ensureStyles(): Promise<void> {
   await loadWithNotice(() => loadElement(link.cloneNode() as HTMLElement));
 }
 
+/** Fetches and runs the chunk of one of the app's groups in `vite.config.js`. */
+export type LoadChunk = (group: string) => Promise<unknown>;
+
 /**
  * Loads and runs the app. In a browser that cannot run it, the page keeps the advice that its HTML has.
  *
  * @param showFirstScreen - fills the root until the app renders
+ * @param loadFirst - the app is fetched once this has resolved
  */
-export async function bootPage(showFirstScreen: (root: HTMLElement) => void): Promise<void> {
+export async function bootPage(
+  showFirstScreen: (root: HTMLElement) => void,
+  loadFirst?: (load: LoadChunk) => Promise<void>,
+): Promise<void> {
   const root = document.getElementById('root');
   if (root === null || !canRunApps()) return;
   const { src: base } = document.currentScript as HTMLScriptElement;
@@ -58,6 +65,7 @@ export async function bootPage(showFirstScreen: (root: HTMLElement) => void): Pr
     if (!root.hasChildNodes()) showFirstScreen(root);
   }, firstScreenDelayMs());
   try {
+    await loadFirst?.(loader.loadGroup);
     await loader.load(CHUNK_GRAPH.entry);
   } catch (error) {
     clearTimeout(timer);

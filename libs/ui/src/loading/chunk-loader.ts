@@ -71,5 +71,11 @@ export function chunkLoader({ imports }: ChunkGraph, { base, runScript, prefetch
     return run(path);
   }
 
-  return { register: (path: string, body: ChunkBody): void => void bodies.set(path, body), run, load };
+  async function loadGroup(name: string): Promise<unknown> {
+    const path = Object.keys(imports).find((each) => each.startsWith(`./${name}-`));
+    if (path === undefined) throw new TypeError(`the build has no chunk ${name}`);
+    return load(path);
+  }
+
+  return { register: (path: string, body: ChunkBody): void => void bodies.set(path, body), run, load, loadGroup };
 }

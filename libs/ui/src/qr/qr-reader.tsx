@@ -3,7 +3,9 @@ import { Alert, Button, FileButton, Group, Stack, Text } from '@mantine/core';
 import { type RefObject, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Icon } from '../components/icon.js';
-import { readQr, readQrFile } from './read-qr.js';
+
+/** The decoder is large, and an invite's link needs this screen but no camera. */
+const loadDecoder = () => import('./read-qr.js');
 
 /** Between two pictures, however long a slow phone takes to decode one. */
 const PAUSE_MS = 100;
@@ -28,10 +30,12 @@ function useCamera(isOn: boolean, events: CameraEvents): RefObject<HTMLVideoElem
     let stream: MediaStream | null = null;
     let isOver = false;
     let timer: ReturnType<typeof setTimeout> | undefined;
-    const look = (): void => {
+    const look = async (): Promise<void> => {
+      const { readQr } = await loadDecoder();
+      if (isOver) return;
       const film = video.current;
       const text = film === null || film.videoWidth === 0 ? null : readQr(film, film.videoWidth, film.videoHeight);
-      timer = setTimeout(look, PAUSE_MS);
+      timer = setTimeout(() => void look(), PAUSE_MS);
       if (text !== null) tell.current.onText(text);
     };
     const fail = (): void => {
@@ -51,7 +55,7 @@ function useCamera(isOn: boolean, events: CameraEvents): RefObject<HTMLVideoElem
       }
     };
     void start();
-    look();
+    void look();
     return () => {
       isOver = true;
       clearTimeout(timer);
@@ -86,6 +90,7 @@ export function QrReader({ onText, isSeries = false }: QrReaderProps): React.JSX
   const video = useCamera(isFilming, { onText: take, onFailed: () => film(false, true) });
   const readFile = async (file: File | null): Promise<void> => {
     if (file === null) return;
+    const { readQrFile } = await loadDecoder();
     const text = await readQrFile(file);
     if (text === null) setUnreadable(true);
     else take(text);

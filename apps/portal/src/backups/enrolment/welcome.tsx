@@ -2,9 +2,9 @@
  * The first screen of an enrolment. After a link, it shows before the client has loaded, so that a newcomer on a slow line
  * types her name while the invite is checked. It therefore asks for nothing secret, and its fields never remount.
  */
-import { Stack, Text } from '@mantine/core';
+import { Stack } from '@mantine/core';
 import type { DeviceOverview, FederationView } from '@wardkeep/client/browser';
-import { Form, Page, useFormat } from '@wardkeep/ui';
+import { Form, Hint, Page } from '@wardkeep/ui';
 import { lazy, Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useOverview } from '../../device/use-overview.js';
@@ -12,9 +12,9 @@ import { openedCode } from '../../links/opened-link.js';
 import { BackAndNext } from '../../shell/back-and-next.js';
 import { Problem } from '../../shell/problem.js';
 import { Waiting } from '../../shell/waiting.js';
-import { GuardiansPicture } from './guardians-picture.js';
 import { IdentityFields } from './identity-fields.js';
 import { useSessionOwner } from './session-state.js';
+import { usePreview, WelcomeGuardians } from './welcome-guardians.js';
 
 const JoinStep = lazy(() => import('./join-step.js'));
 const WelcomeChecks = lazy(() => import('./welcome-checks.js'));
@@ -37,35 +37,26 @@ const isClosedTo = (overview: DeviceOverview, federation: FederationView): boole
   federation.isWindingDown ||
   !(federation.canEnrol || federation.policies.openEnrolment || hasBackupWith(overview, federation));
 
-function Guardians({ federation }: Pick<WelcomeProps, 'federation'>): React.JSX.Element {
-  const { t } = useTranslation();
-  const format = useFormat();
-  const names = federation?.guardians.map(({ name }) => name) ?? [];
-  return (
-    <div className="portal-welcome" role="status">
-      <GuardiansPicture names={names} />
-      {federation === null ? (
-        <Text c="dimmed">{t('welcome.checking')}</Text>
-      ) : (
-        <>
-          <h2>{federation.name}</h2>
-          <Text>{t('welcome.idea', { names: format.list(names), approvals: federation.size.approvalThreshold })}</Text>
-        </>
-      )}
-    </div>
-  );
+interface NamePageProps extends Pick<WelcomeProps, 'federation' | 'onDone'> {
+  /** Of the link that is being checked. */
+  readonly code: string;
 }
 
-function NamePage(props: Pick<WelcomeProps, 'federation' | 'onDone'>): React.JSX.Element {
-  const { federation, onDone } = props;
+function NamePage({ federation, code, onDone }: NamePageProps): React.JSX.Element {
   const { t } = useTranslation();
   const [owner, keepOwner] = useSessionOwner();
   const { data: overview } = useOverview();
   const [wasSent, setSent] = useState(false);
-  const unready = <BackAndNext disabled />;
+  const preview = usePreview(code);
+  const unready = (
+    <>
+      <BackAndNext disabled />
+      <Hint>{t('start.opening.text')}</Hint>
+    </>
+  );
   return (
     <Page title={t('welcome.title')}>
-      <Guardians federation={federation} />
+      <WelcomeGuardians federation={federation ?? preview} />
       <Form noValidate onSubmit={() => setSent(true)}>
         <Stack gap="sm">
           <IdentityFields
@@ -92,8 +83,9 @@ function NamePage(props: Pick<WelcomeProps, 'federation' | 'onDone'>): React.JSX
 
 export function Welcome({ federation, onJoined, onOtherInvite, onDone }: WelcomeProps): React.JSX.Element {
   const overview = useOverview();
+  const [code] = useState(openedCode);
   // True while the invite of an opened link is being checked.
-  const [isOpening, setOpening] = useState(() => openedCode() !== '');
+  const [isOpening, setOpening] = useState(code !== '');
   if (federation !== null && isOpening) setOpening(false);
   if (overview.error !== null) return <Problem error={overview.error} />;
   const { data } = overview;
@@ -112,7 +104,7 @@ export function Welcome({ federation, onJoined, onOtherInvite, onDone }: Welcome
   );
   return (
     <>
-      {federation !== null || isOpening ? <NamePage federation={federation} onDone={onDone} /> : null}
+      {federation !== null || isOpening ? <NamePage {...{ federation, code, onDone }} /> : null}
       {federation === null ? <Suspense fallback={isOpening ? null : <Waiting />}>{joinStep}</Suspense> : null}
     </>
   );

@@ -1,4 +1,5 @@
 /** Paths that browsers request without the client library. They are separate so that a page's first load does not include their route tables. */
+export const FEDERATION_PATH = '/v1/federation';
 export const LIVENESS_PATH = '/health/live';
 export const PORTAL_PATH = '/v1/portal';
 export const PUSH_KEY_PATH = '/v1/push-key';

@@ -33,13 +33,14 @@ import {
   ticketResponse,
 } from '../public.js';
 import { rehearsalQueryResponse } from '../rehearsal.js';
+import { FEDERATION_PATH } from './paths.js';
 import { ANYONE, CLAIMANT, INVITED, OWNER } from './access.js';
 import type { RouteTable } from './declaration.js';
 
 export const PUBLIC_API = {
   federation: {
     method: 'GET',
-    path: '/v1/federation',
+    path: FEDERATION_PATH,
     summary: 'Get the membership and guardian URLs',
     access: ANYONE,
     response: federationResponse,
