@@ -23,6 +23,7 @@ import {
 } from './harness/index.js';
 import { copyWithOldWorker, removeNewerApis } from './harness/old-browsers.js';
 import { overSlowLine } from './harness/slow-line.js';
+import { serveWithGzip } from './harness/static-host.js';
 
 const IDENTITY = { surname: 'Okafor', givenNames: 'Ngozi', dateOfBirth: '1979-05-14' };
 const MEMORABLE = 'the green kettle at Enugu';
@@ -94,14 +95,15 @@ describe('on a first visit at 400 kbit/s', () => {
     ['the start page', 'es-MX', '¿Qué'],
     ['an invite link', 'es-MX', 'Abriendo Wardkeep'],
   ])('%s in %s shows a screen within 10 requests and 150 kB', async (what, locale, name) => {
-    await overSlowLine([portal], launchChromium, async (slow, traffic) => {
+    const host = await serveWithGzip(folder);
+    await overSlowLine([host.url], launchChromium, async (slow, traffic) => {
       const page = await (await Person.with(slow, { locale })).context.newPage();
-      await page.goto(what === 'the start page' ? portal : `${portal}/#${invite}`, { waitUntil: 'commit' });
+      await page.goto(what === 'the start page' ? host.url : `${host.url}#${invite}`, { waitUntil: 'commit' });
       await expect(page.getByRole('heading', { name })).toBeVisible();
       expect(traffic().requests).toBeLessThanOrEqual(10);
       expect(traffic().bytes).toBeLessThanOrEqual(150_000);
       expect(traffic().bytes).toBeGreaterThan(10_000);
-    });
+    }).finally(() => host.close());
   });
 });
 
@@ -123,6 +125,48 @@ describe('before React has arrived', () => {
     },
   );
 
+  it("an invite's guardians show, in either language, and stay in place while the worker loads", async () => {
+    const person = await newPerson();
+    const [restoreReact, restoreWorker] = [await cut(person, 'index'), await cut(person, 'client.worker')];
+    const page = await person.open(`${portal}/#${invite}`);
+    await expect(page.getByText('Guardian 1, Guardian 2, and Guardian 3 each keep')).toBeVisible();
+    expect(await findAxeViolations(page)).toEqual([]);
+    await page.getByLabel('Language').selectOption('es');
+    const idea = page.getByText(/Guardian 2 y Guardian 3 guardan .* Con 2 de ellos/);
+    const before = await idea.boundingBox();
+    await restoreReact();
+    await expect(page.getByRole('button', { name: 'Continuar', disabled: true })).toBeVisible();
+    expect(await idea.boundingBox()).toEqual(before);
+    await restoreWorker();
+    await expect(page.getByRole('radio', { name: 'De un guardián, en persona' })).toBeVisible();
+    expect(await idea.boundingBox()).toEqual(before);
+  });
+
+  it('on an iPhone they stay until the advice to install the app', async () => {
+    const userAgent = 'Mozilla/5.0 (iPhone; CPU iPhone OS 17_0 like Mac OS X) Version/17.0 Mobile/15E148 Safari/604.1';
+    const person = await newPerson({ userAgent });
+    const restore = await cut(person, 'client.worker');
+    const page = await person.open(`${portal}/#${invite}`);
+    await expect(page.locator('#content').getByRole('heading', { name: 'Valley mint' })).toBeVisible();
+    expect(await page.getByRole('textbox').count()).toBe(0);
+    await restore();
+    await expect(page.getByRole('heading', { level: 1, name: /Home Screen/ })).toBeVisible();
+  });
+
+  it('guardians whom no quorum confirms are never shown', async () => {
+    const person = await newPerson();
+    for (const index of [2, 3])
+      await person.context.route(`${federation.at(index).url}/v1/federation/currency`, (route) => route.abort());
+    await person.context.addInitScript(() => {
+      new MutationObserver(() => {
+        if (document.querySelector('.portal-welcome h2') !== null) document.documentElement.dataset.wasShown = '';
+      }).observe(document, { childList: true, subtree: true });
+    });
+    const page = await person.open(`${portal}/#${invite}`);
+    await expect(page.getByRole('heading', { name: 'Enter your invite' })).toBeVisible();
+    expect(await page.locator('html').getAttribute('data-was-shown')).toBeNull();
+  });
+
   it('her choice of language and task counts, and Back returns to the start page', async () => {
     const person = await newPerson();
     const restore = await cut(person, 'index');
@@ -138,7 +182,7 @@ describe('before React has arrived', () => {
 });
 
 describe('when a file fails to load and the signal returns', () => {
-  it.each(['style', 'index', 'start-es', 'text-es', 'links', 'client.worker'])(
+  it.each(['style', 'index', 'start-es', 'text-es', 'links', 'client.worker', 'invite-reader', 'invite-check'])(
     'an invite link opens without a reload after %s',
     async (name) => {
       const person = await newPerson({ locale: 'es' });
@@ -148,6 +192,7 @@ describe('when a file fails to load and the signal returns', () => {
       await expect(noticeOf(page)).toBeVisible();
       await restore();
       await expect(page.getByRole('heading', { name: 'Valley mint' })).toBeVisible();
+      await expect(page.getByRole('radio').first()).toBeVisible();
       await noticeOf(page).waitFor({ state: 'detached' });
       expect(await page.evaluate(() => performance.timeOrigin)).toBe(openedAt);
       expect(await page.locator('.portal-header').evaluate((header) => getComputedStyle(header).display)).toBe('flex');
@@ -229,7 +274,7 @@ describe('without the APIs that the oldest supported browsers lack', () => {
     await expect(phone.getByRole('heading', { name: 'My backups' })).toBeVisible();
     const claimant = await oldPhone();
     let page = await claimant.open(portal);
-    const claimId = await openClaim(page, portal, IDENTITY);
+    const claimId = await openClaim(page, federation.at(1).url, IDENTITY);
     await untilKnown(federation, claimId, [1, 2]);
     for (const index of [1, 2]) {
       await approveCase(await signIn(await oldPhone(), federation.at(index), `/cases/${claimId}`), IDENTITY);
