@@ -17,7 +17,7 @@ const FORMAT_FILES: Readonly<Record<string, string>> = {
   browserStore: 'libs/client/src/browser/store/browser-store.ts',
   bundle: 'libs/protocol/src/encryption/bundle.ts',
   deviceState: 'libs/client/src/core/state/device-state.ts',
-  exportedState: 'libs/client/src/device/export-state.ts',
+  exportedState: 'libs/client/src/transfer/export-state.ts',
   fedimintWallet: 'libs/protocol/src/encryption/fedimint/wallet.ts',
   keySource: 'apps/guardian/src/platform/keystore/key-source.ts',
   kit: 'libs/protocol/src/recovery/paper-kit/paper-kit.ts',

@@ -85,6 +85,7 @@ export const CLIENT_FOLDERS = Object.freeze([
   'device',
   'check-up',
   'items',
+  'transfer',
   'wallet',
   'emergency',
   'browser',

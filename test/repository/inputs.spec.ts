@@ -101,7 +101,7 @@ const KINDS: Readonly<Record<string, Kind>> = {
   'Passphrases and passwords': {
     marks: /pass(?:phrase|word)\.(?:normalize|trim|replace|toLowerCase)\(/i,
     // Its format derives the key from the NFKC form of the reader's result.
-    parts: [`${CLIENT}/device/sealed-state.ts`],
+    parts: [`${CLIENT}/transfer/sealed-state.ts`],
   },
   'Invites and codes': {
     marks: /\bfindCode\(|\bdecodeBech32m\(/,

@@ -13,7 +13,7 @@ export {
 export { readState, type DeviceStore } from './core/state/store.js';
 export type { DeviceState } from './core/state/device-state.js';
 export type { StoredBackup } from './core/state/enrolment-state.js';
-export { exportState, importState } from './device/export-state.js';
+export { exportState, importState } from './transfer/export-state.js';
 
 // Errors and outcomes
 export {

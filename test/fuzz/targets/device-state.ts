@@ -19,7 +19,7 @@ const STATES = [stored, ...RECOVERIES, answers, EMPTY];
 const readKeyFile = (text: string): unknown => importState({ store: memoryStore() }, text);
 
 export const target: FuzzTarget = {
-  covers: ['client/src/core/state/', 'device/export-state', 'statements/fields', 'early-recognition/'],
+  covers: ['client/src/core/state/', 'transfer/export-state', 'statements/fields', 'early-recognition/'],
   parsers: {
     state: { seeds: STATES.map(utf8), read: (input) => readKeyFile(PLAIN + encodeBase64url(input)) },
     keyFile: textParser([PLAIN + encodeBase64url(utf8(EMPTY))], readKeyFile),

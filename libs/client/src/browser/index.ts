@@ -15,5 +15,5 @@ export type {
   EnrolmentOverview,
   JoinOverview,
 } from '../device/views.js';
-export type { ImportedFederation, ImportedItem, ImportPreview } from '../device/import/preview.js';
+export type { ImportedFederation, ImportedItem, ImportPreview } from '../transfer/import/preview.js';
 export type { FederationView, FoundFederationView } from '../device/federation-view.js';

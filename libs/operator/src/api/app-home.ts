@@ -1,5 +1,5 @@
 /** The app's home, as a guardian sees and signs it. */
-import { appHome, indexField, type ReadonlyView } from '@wardkeep/protocol/internal';
+import { appHome, indexField, type ReadonlyView, timestampField } from '@wardkeep/protocol/internal';
 import * as z from 'zod';
 
 const { url, holder } = appHome.shape;
@@ -33,3 +33,17 @@ export const homeView = z.object({
   task: z.enum(['name', 'sign']).nullable(),
 });
 export type HomeView = ReadonlyView<z.infer<typeof homeView>>;
+
+/** The app's home, and what this node last found there. */
+export const homeCheck = z.object({
+  url: z.string(),
+  holder: z.string(),
+  /** The digest in the home's `build.json` when it last responded. It is the holder's own word, and proves nothing. */
+  digest: z.string().nullable(),
+  /** When that was. Null, like the digest, until the home has responded since this node started. */
+  seenAt: timestampField.nullable(),
+  /** Why the last two checks have failed. */
+  problem: z.string().nullable(),
+});
+
+export type HomeCheck = ReadonlyView<z.infer<typeof homeCheck>>;

@@ -16,7 +16,7 @@ import {
   timestampField,
   urlField,
 } from '@wardkeep/protocol/internal';
-import { homeChoice, homeRequest } from './app-home.js';
+import { homeCheck, homeChoice, homeRequest } from './app-home.js';
 import { idText } from './id-text.js';
 import { instanceView, newInstanceView } from './instances.js';
 
@@ -179,20 +179,6 @@ export const proposalView = configView.extend({
 export type ProposalView = ReadonlyView<z.infer<typeof proposalView>>;
 /** GET /admin/v1/federation/proposal */
 export const proposalsResponse = z.object({ proposals: z.array(proposalView) });
-
-/** The app's home, and what this node last found there. */
-const homeCheck = z.object({
-  url: z.string(),
-  holder: z.string(),
-  /** The digest in the home's `build.json` when it last responded. It is the holder's own word, and proves nothing. */
-  digest: z.string().nullable(),
-  /** When that was. Null, like the digest, until the home has responded since this node started. */
-  seenAt: timestampField.nullable(),
-  /** Why the last two checks have failed. */
-  problem: z.string().nullable(),
-});
-
-export type HomeCheck = ReadonlyView<z.infer<typeof homeCheck>>;
 
 /** This node's view of a peer. */
 const peerView = z.object({

@@ -10,8 +10,11 @@ describe.each(EPOCHS)('when a home is proposed in epoch $epoch', ({ config, memb
   const q = config.size.approvalThreshold;
   const [ada, ben] = indexes as [number, number];
   const mallory = indexes.at(-1)!;
-  const vote = (index: number, number: number, home: HomeChoice, epoch: number = config.epoch): HomeVote =>
-    ({ by: { index, epoch }, body: { epoch, number, ...home }, text: '' }) as unknown as HomeVote;
+  const vote = (index: number, number: number, home: HomeChoice, epoch: number = config.epoch): HomeVote => {
+    const configId = membership.findEpoch(epoch)?.id;
+    const body = { configId, epoch, number, issuedAt: 0, ...home };
+    return { by: { index, epoch, configId }, body, text: '' } as unknown as HomeVote;
+  };
   const agreed = (number: number, home: HomeChoice) => indexes.slice(0, q).map((index) => vote(index, number, home));
   const numbers = (index: number, home: HomeChoice, votes: HomeVote[]) =>
     listHomeNumbers(home, index, votes, membership);
@@ -65,7 +68,8 @@ describe.each(EPOCHS)('when a home is proposed in epoch $epoch', ({ config, memb
 it('leaves number 1 of a later epoch to the standing home', () => {
   const { membership, indexes } = EPOCHS.find(({ epoch }) => epoch > 1)!;
   const founders = membership.chain[0].config.guardians.map(({ index }) => index);
-  const votes = founders.map((index) => ({ by: { index, epoch: 1 }, body: { epoch: 1, number: 7, ...valley } }));
+  const founding = { epoch: 1, configId: membership.chain[0].config.id };
+  const votes = founders.map((index) => ({ by: { index, ...founding }, body: { ...founding, number: 7, ...valley } }));
   expect(listHomeNumbers(hill, indexes[0]!, votes as unknown as HomeVote[], membership)).toEqual([2]);
 });
 

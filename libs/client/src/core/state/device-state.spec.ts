@@ -12,7 +12,7 @@ import {
 import { KDF_FLOOR, publicKeyText, toMembershipRecord } from '@wardkeep/protocol/internal';
 import { buildFederation, sampleStatements, seededRng } from '@wardkeep/testing';
 import { EMPTY_STATE, encodeDeviceState, parseDeviceState, type DeviceState } from './device-state.js';
-import { exportPlainState, exportState, importState } from '../../device/export-state.js';
+import { exportPlainState, exportState, importState } from '../../transfer/export-state.js';
 import { changeState, memoryStore, readState, withEntry } from './store.js';
 
 const federation = buildFederation({ guardians: 3 });

@@ -23,7 +23,7 @@ import {
 import { pendingActsOf, withPendingPolicy, type PendingAct } from '../../owner/acts/pending-acts.js';
 import { findOwnerKey, getOwnerKey } from '../../owner/owner-key.js';
 import { readPlan } from '../../owner/read-policy.js';
-import { federationView, type FederationView } from '../federation-view.js';
+import { federationView, type FederationView } from '../../device/federation-view.js';
 import { findItem } from './merge-items.js';
 import { storeImported, type ImportContext } from './store-imported.js';
 

@@ -64,7 +64,11 @@ describe('when an import has a federation that the device knows', () => {
 
   it('keeps the longer chain, whichever side has it', () => {
     for (const entry of [merged(one), merged(own, one)])
-      expect(entry).toMatchObject({ membership: one.membership, highestEpoch: 2, home: own.home });
+      expect(entry).toMatchObject({ membership: one.membership, highestEpoch: 2 });
+  });
+
+  it("keeps its own home through a reshare, but takes none from former guardians' votes in a file", () => {
+    expect([merged(one)?.home, merged(own, one)?.home]).toEqual([own.home, undefined]);
   });
 
   it('records a fork, keeps a recorded one, and takes no other record for one', () => {
