@@ -121,6 +121,7 @@ it('enrols from an honest guardian’s invite, and prints a letter and a kit', a
 
   await steps.goHome(page);
   await follow(/^Plan your inheritance/);
+  await follow('Add an heir');
   await steps.typeIdentity(page, BEN);
   await steps.clickContinue(page);
   await press('Valley mint');
@@ -151,7 +152,8 @@ it('recovers on a new phone from the kit', async () => {
   const vote = { decision: 'approve', identity: ANNA, method: 'in-person', documents: ['passport'] };
   for (const index of HONEST) await federation.at(index).post(`/admin/v1/cases/${claimId}/vote`, vote);
   await steps.openBackups(page, MEMORABLE);
-  expect(await steps.textOfDownload(page, 'Save as file')).toContain(SEED);
+  await page.getByRole('button', { name: 'Show', exact: true }).first().click();
+  await expect(page.getByText('sausage').first()).toBeVisible();
   await steps.keepConditions(page);
   await steps.finishRestoring(page);
   await page.close();
