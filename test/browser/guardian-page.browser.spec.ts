@@ -6,7 +6,7 @@ import { parseInvite } from '@wardkeep/protocol/internal';
 import type { Browser, Page } from 'playwright-core';
 import { agreeOnHome } from '../e2e/harness/ceremony.js';
 import { agreeAll, RunningFederation, untilStage, waitFor } from '../e2e/harness/index.js';
-import { caseOn, claimAs, enrolPerson } from '../e2e/support/claims/index.js';
+import { caseOn, claimAs, enrolPerson, newIdentity } from '../e2e/support/claims/index.js';
 import * as steps from './harness/index.js';
 import { scanCode } from './harness/scan.js';
 
@@ -143,13 +143,20 @@ describe('in a browser with keys', () => {
 describe('after a guardian has left and the home has changed', () => {
   let owner: Awaited<ReturnType<typeof enrolPerson>>;
   let atFormerHome: Page;
+  let claimant: Page;
+  let claimId: string;
+  let invite: string;
   let next: string;
 
   beforeAll(async () => {
     owner = await enrolPerson(federation);
     atFormerHome = await steps.importDeviceState(await phone(), federation.home, owner.device);
+    const claim = await claimAs(federation, newIdentity());
+    ({ claimId } = claim);
+    claimant = await steps.importDeviceState(await phone(), federation.home, claim.device);
     const staying = federation.nodes.slice(0, 3);
     await untilStage(staying, await agreeAll(federation.nodes, { reason: 'retirement', leaving: [4] }), 'done');
+    ({ link: invite } = await federation.at(1).post('/admin/v1/invites', {}));
     next = await federation.world.serveApp();
     await agreeOnHome(staying, next);
   });
@@ -165,12 +172,33 @@ describe('after a guardian has left and the home has changed', () => {
     await expect(steps.leaveTask(page).getByText(next)).toBeVisible();
   });
 
+  it('sends a newcomer with an invite to the former home on to the new one', async () => {
+    const page = await (await phone()).open(invite);
+    await heading(page, 'The app has a new address').waitFor();
+    await reviewer.look(page, 'home-has-moved');
+    await page.getByRole('link', { name: 'Open the app' }).click();
+    await steps.passWelcome(page, newIdentity());
+    expect(new URL(page.url()).origin).toBe(next);
+  });
+
+  it('gives a claimant the task on her claim’s page', async () => {
+    await steps.goToPath(claimant, `/claims/${claimId}`);
+    await claimant.reload();
+    await expect(steps.leaveTask(claimant).getByText(next)).toBeVisible();
+    await reviewer.look(claimant, 'claim-at-former-home');
+  });
+
   it('gives the task at the former home, and not at the new one', async () => {
     await atFormerHome.reload();
+    await steps.leaveTask(atFormerHome).waitFor();
+    const printKit = { name: /^Print a new recovery kit/ };
+    expect(await atFormerHome.getByRole('link', printKit).count()).toBe(0);
     const scope = `./push/${federation.proposal.federationId}/2/`;
     await atFormerHome.evaluate((at) => navigator.serviceWorker.register('./push-worker.js', { scope: at }), scope);
     const home = await steps.moveToHome(atFormerHome);
     expect(await atFormerHome.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length)).toBe(0);
+    await steps.goHome(home);
+    await expect(home.getByRole('link', printKit)).toBeVisible();
     await steps.goToPath(home, '/backups');
     await expect(home.getByText(/3 of 3 guardians/).first()).toBeVisible();
     expect([new URL(home.url()).origin, await steps.leaveTask(home).count()]).toEqual([next, 0]);

@@ -34,6 +34,7 @@ const MovePage = lazy(() => import('./backups/move-page.js'));
 const ShowPage = lazy(() => import('./transfer/show-page.js'));
 const ScanPage = lazy(() => import('./transfer/scan-page.js'));
 const RecoverPage = lazy(() => import('./recovery/recover-page.js'));
+const ClaimPages = lazy(() => import('./leaving/claim-pages.js'));
 const ClaimPage = lazy(() => import('./recovery/claim-page.js'));
 const CorrectPage = lazy(() => import('./recovery/correct-page.js'));
 const HeirsPages = lazy(() => import('./inheritance/claim/heirs-pages.js'));
@@ -102,9 +103,11 @@ export function App(): React.JSX.Element {
               <Route path="/move/scan" element={<ScanPage />} />
               <Route path="/leave/:federationId" element={<FormerHomePage />} />
               <Route path="/recover" element={<RecoverPage />} />
-              <Route path="/claims/:claimId" element={<ClaimPage />} />
-              <Route path="/claims/:claimId/correct" element={<CorrectPage />} />
-              <Route path="/heirs/*" element={<HeirsPages />} />
+              <Route element={<ClaimPages />}>
+                <Route path="/claims/:claimId" element={<ClaimPage />} />
+                <Route path="/claims/:claimId/correct" element={<CorrectPage />} />
+                <Route path="/heirs/*" element={<HeirsPages />} />
+              </Route>
             </Route>
           </Route>
           <Route path="*" element={<Navigate replace to="/" />} />

@@ -5,6 +5,7 @@ import { lazy, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { useOverview } from '../device/use-overview.js';
+import { isFormerHome, ownAddress } from '../leaving/departures.js';
 import { ActionLink } from './action-link.js';
 import { MAIN_ACTIONS } from './main-actions.js';
 import { routeOf } from './task-route.js';
@@ -52,7 +53,11 @@ export function StartPage(): React.JSX.Element {
   const { t } = useTranslation();
   const now = useNow();
   const overview = useOverview();
-  const steps = overview.data === undefined ? [] : listTasks(overview.data, now);
+  const moved = (overview.data?.federations ?? []).filter((each) => isFormerHome(each, ownAddress()));
+  // Until her keys have moved, her old papers are the only record of where they are.
+  const steps = (overview.data === undefined ? [] : listTasks(overview.data, now)).filter(
+    ({ kind, id }) => (kind !== 'kit' && kind !== 'letters') || moved.every(({ federationId }) => federationId !== id),
+  );
   const due = steps.filter(({ kind }) => kind !== 'restored').length;
   const { backups = [], claims = [], joins = [] } = overview.data ?? {};
   // The notice stays after the last act is settled, to say so.
@@ -70,7 +75,7 @@ export function StartPage(): React.JSX.Element {
           <DeviceAlerts overview={overview.data} />
         </Boundary>
       )}
-      {overview.data?.federations.some(({ formerHomes }) => formerHomes !== undefined) === true ? (
+      {overview.data !== undefined && moved.length + claims.length + joins.length > 0 ? (
         <Boundary>
           <FormerHomeTasks overview={overview.data} />
         </Boundary>

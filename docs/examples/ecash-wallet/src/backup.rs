@@ -124,7 +124,7 @@ impl Backup {
                 self.save(&ours.mnemonic, &ours.invites, storage).await?;
                 Ok(true)
             }
-            other => bail!("continue in your guardians' portal: {other:?}"),
+            other => bail!("continue in the Wardkeep app: {other:?}"),
         }
     }
 

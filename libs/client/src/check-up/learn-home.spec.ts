@@ -69,6 +69,17 @@ it('learns in a check-up that q guardians have moved the home, and remembers the
   expect((await stored()).formerHomes).toEqual([OLD]);
 });
 
+it('learns former homes that it never knew, if q guardians had signed them', async () => {
+  const formerHomes = [...votesFor(OLD, 1), ...votesFor('https://own-copy.example', 1, 2)];
+  const telling = lie(
+    ({ path }) => path === '/v1/federation',
+    (body: object) => ({ ...body, home: votesFor(NEW, 2), formerHomes }),
+  );
+  store = memoryStore();
+  await join(device(telling), inviteTo(federation));
+  expect([urlsIn((await stored()).home), (await stored()).formerHomes]).toEqual([[NEW], [OLD]]);
+});
+
 it('takes no home on the word of fewer than q', async () => {
   await checkUpNaming(NEW, votesFor(NEW, 2, 2));
   expect(urlsIn((await stored()).home)).toEqual([OLD]);

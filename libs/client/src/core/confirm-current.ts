@@ -75,7 +75,8 @@ class FederationKnowledge {
   }
 
   /** Ignores anything that fails verification. */
-  async merge({ membership, announcements, windingDown = [], home = [] }: FederationResponse): Promise<void> {
+  async merge(response: FederationResponse): Promise<void> {
+    const { membership, announcements, windingDown = [], home = [], formerHomes = [] } = response;
     try {
       const reported = await verifiedMembershipInSteps(membership, this.membership.federationId);
       const joined = mergeMemberships(this.membership, reported);
@@ -88,7 +89,7 @@ class FederationKnowledge {
       if (learnAnnouncements(this.known, announcements, this.membership)) this.#learned = true;
     });
     for (const text of windingDown) this.declared.add(text);
-    for (const text of home) this.homeVotes.add(text);
+    for (const text of [...home, ...formerHomes]) this.homeVotes.add(text);
   }
 }
 

@@ -4,6 +4,7 @@ import {
   collectHomeVotes,
   collectWindingDown,
   findHome,
+  listHomes,
   type Membership,
   takesHomeVote,
   toMembershipRecord,
@@ -115,10 +116,12 @@ export function homeStateOf(
   const stored = collectHomeVotes(before.home ?? [], membership);
   const unknown = votes.filter((text) => before.home?.includes(text) !== true);
   const former = findHome(stored, membership);
-  const taken = collectHomeVotes(unknown, membership).filter((vote) => takesHomeVote(vote, former, membership, now));
+  const given = collectHomeVotes(unknown, membership);
+  const taken = given.filter((vote) => takesHomeVote(vote, former, membership, now));
   const home = findHome([...stored, ...taken], membership);
   if (home === null) return {};
-  const known = new Set([...(before.formerHomes ?? []), former?.url ?? home.url]);
+  const signed = listHomes([...stored, ...given], membership).map(({ url }) => url);
+  const known = new Set([...(before.formerHomes ?? []), ...signed]);
   known.delete(home.url);
   return { home: [...home.proof], ...((known.size > 0 || before.formerHomes) && { formerHomes: [...known] }) };
 }

@@ -60,7 +60,7 @@ export interface FederationView {
   readonly homeSignedAt?: number;
   /** The home that her kit and her letters named when this device last printed them. */
   readonly printedHomes?: { readonly kit?: string | undefined; readonly letters?: string | undefined };
-  /** The addresses of earlier homes that this device has known. */
+  /** The addresses of earlier homes that q guardians had signed. */
   readonly formerHomes?: readonly string[];
 }
 

@@ -40,6 +40,8 @@ export const federationResponse = z.object({
   windingDown: z.array(envelopeTextField).max(50).optional(),
   /** The votes that show the app's home. Absent if the federation has none. */
   home: z.array(envelopeTextField).max(50).optional(),
+  /** The votes that show up to three former homes, so that the app there takes no new owner. Absent if there are none. */
+  formerHomes: z.array(envelopeTextField).max(150).optional(),
   /** A constant list, without which installed clients refuse names in their own script and backups without a spare. */
   features: z.array(z.string().max(64)).max(256).optional(),
   node: z.object({ index: indexField, softwareVersion: z.string(), time: timestampField }),

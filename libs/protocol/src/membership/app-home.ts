@@ -61,3 +61,9 @@ export function listHomes(votes: readonly HomeVote[], membership: Membership): A
 export function findHome(votes: readonly HomeVote[], membership: Membership): AppHome | null {
   return listHomes(votes, membership)[0] ?? null;
 }
+
+/** Lists the newest home at each address that the federation has left, the newest first. */
+export function listFormerHomes(votes: readonly HomeVote[], membership: Membership): AppHome[] {
+  const homes = listHomes(votes, membership);
+  return homes.filter(({ url }, at) => at > 0 && homes.findIndex((home) => home.url === url) === at);
+}

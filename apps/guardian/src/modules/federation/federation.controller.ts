@@ -39,12 +39,11 @@ export class FederationController {
       membership.members.flatMap(({ guardian }) => membership.keysOfMember(guardian.index)),
     );
     const windingDown = (await this.winding.list()).map(({ text }) => text);
-    const home = await this.homes.find();
     return {
       membership: toMembershipRecord(membership),
       announcements: known.map(({ text }) => text),
       ...(windingDown.length === 0 ? {} : { windingDown }),
-      ...(home && { home: [...home.proof] }),
+      ...(await this.homes.findProofs(membership)),
       features: FEATURES,
       node: {
         index: this.federation.ownPosition(membership).index,

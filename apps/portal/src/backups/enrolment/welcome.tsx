@@ -8,6 +8,7 @@ import { Form, Hint, Page } from '@wardkeep/ui';
 import { lazy, Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useOverview } from '../../device/use-overview.js';
+import { isFormerHome, ownAddress } from '../../leaving/departures.js';
 import { openedCode } from '../../links/opened-link.js';
 import { BackAndNext } from '../../shell/back-and-next.js';
 import { Problem } from '../../shell/problem.js';
@@ -18,6 +19,7 @@ import { usePreview, WelcomeGuardians } from './welcome-guardians.js';
 
 const JoinStep = lazy(() => import('./join-step.js'));
 const WelcomeChecks = lazy(() => import('./welcome-checks.js'));
+const HomeHasMoved = lazy(() => import('../../leaving/home-has-moved.js'));
 const NoEnrolment = lazy(() => import('./no-enrolment.js'));
 
 interface WelcomeProps {
@@ -92,6 +94,14 @@ export function Welcome({ federation, onJoined, onOtherInvite, onDone }: Welcome
   if (federation !== null && data !== undefined && isClosedTo(data, federation)) {
     return <NoEnrolment federation={federation} onOtherInvite={onOtherInvite} />;
   }
+  // An owner who already has keys here is asked to move them, with whatever she adds.
+  if (
+    federation !== null &&
+    data !== undefined &&
+    !hasBackupWith(data, federation) &&
+    isFormerHome(federation, ownAddress())
+  )
+    return <HomeHasMoved federation={federation} code={code} />;
   const joinStep = (
     <JoinStep
       isHidden={isOpening}

@@ -41,7 +41,7 @@ const federationState = z.strictObject({
   windingDown: z.array(envelopeTextField).optional(),
   /** The votes that show the app's home. */
   home: z.array(envelopeTextField).optional(),
-  /** The addresses of earlier homes that this device has known, under which a browser may keep its keys. */
+  /** The addresses of earlier homes that q guardians had signed, under which a browser may keep its keys. */
   formerHomes: z.array(z.string()).optional(),
   /** The home that her kit and her letters named when this device last printed them. */
   printedHomes: z.strictObject({ kit: z.string().optional(), letters: z.string().optional() }).optional(),

@@ -35,7 +35,6 @@ describe('when an import has a federation that the device knows', () => {
   const later = guardianAt(founding, 1).announcement.body.issuedAt + 1;
 
   it.each<[string, Partial<FederationState>]>([
-    ['an earlier home', { home: votes(founding, [1, 2], 1, 'https://old.example') }],
     ["one guardian's home", { home: votes(founding, [3], 3, 'https://false.example') }],
     ["other guardians' home", { home: votes(strangers, [1, 2], 3, 'https://false.example') }],
     ['former homes', { formerHomes: ['https://false.example'] }],
@@ -46,6 +45,11 @@ describe('when an import has a federation that the device knows', () => {
     ],
   ])('ignores %s', (_, changes) => {
     expect(merged(changes)).toEqual(own);
+  });
+
+  it('takes an earlier home for a former one', () => {
+    const home = votes(founding, [1, 2], 1, 'https://old.example');
+    expect(merged({ home })).toEqual({ ...own, formerHomes: ['https://old.example'] });
   });
 
   it('learns a signed home and a signed address', () => {
