@@ -48,7 +48,7 @@ const SET_UPS = {
     process.env['WARDKEEP_TEST_APP'] = app;
     const page = join(scratch, 'light-guardian-page');
     copyLightPortal(page, 'apps/portal/guardian-page/dist');
-    process.env['WARDKEEP_TEST_PORTAL'] = page;
+    process.env['WARDKEEP_PORTAL_APP'] = page;
     preload(urlOf('support/argon2-light.mjs'));
   },
 };

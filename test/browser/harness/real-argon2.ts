@@ -18,15 +18,15 @@ function loadUnpatched(): typeof argon2 {
 /** Runs a test file with Argon2id at its real cost and the portal as it was built. Call it before the file's own hooks. */
 export function useRealArgon2(): void {
   const { hash } = argon2;
-  const { NODE_OPTIONS = '', WARDKEEP_TEST_APP, WARDKEEP_TEST_PORTAL } = process.env;
+  const { NODE_OPTIONS = '', WARDKEEP_TEST_APP, WARDKEEP_PORTAL_APP } = process.env;
   beforeAll(() => {
     Object.assign(argon2, { hash: loadUnpatched().hash });
     process.env.NODE_OPTIONS = NODE_OPTIONS.replace(LIGHT_PRELOAD, '');
     delete process.env.WARDKEEP_TEST_APP;
-    delete process.env.WARDKEEP_TEST_PORTAL;
+    delete process.env.WARDKEEP_PORTAL_APP;
   });
   afterAll(() => {
     Object.assign(argon2, { hash });
-    Object.assign(process.env, { NODE_OPTIONS }, WARDKEEP_TEST_APP && { WARDKEEP_TEST_APP, WARDKEEP_TEST_PORTAL });
+    Object.assign(process.env, { NODE_OPTIONS }, WARDKEEP_TEST_APP && { WARDKEEP_TEST_APP, WARDKEEP_PORTAL_APP });
   });
 }
