@@ -7,7 +7,7 @@ export function LeaveTask({ federation }: { readonly federation: FederationView 
   const { t } = useTranslation('later');
   const { federationId, name, home } = federation;
   return (
-    <ul className="portal-doors" style={{ overflowWrap: 'anywhere' }}>
+    <ul className="portal-doors ward-no-print" style={{ overflowWrap: 'anywhere' }}>
       <ActionLink
         to={`/leave/${federationId}`}
         icon="key"
