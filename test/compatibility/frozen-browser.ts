@@ -2,6 +2,7 @@
 import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Browser, BrowserContext, Page } from 'playwright-core';
+import { listBuild } from '#scripts/list-build.mjs';
 import { ROOT } from '#scripts/processes.mjs';
 import { launchChromium } from '../browser/harness/chromium.js';
 import { agreeOnHome } from '../e2e/harness/ceremony.js';
@@ -42,7 +43,9 @@ export class FrozenBrowser {
       for (const node of frozen.world.nodes)
         node.plan = { ...node.plan, environment: { ...node.plan.environment, WARDKEEP_PORTAL_APP: page } };
       await frozen.start(frozen.indexesOn('sqlite'));
-      const home = await frozen.world.serveApp(copyWithShiftedWorker(frozen, join(ROOT, 'apps/portal/dist'), 'app'));
+      const app = copyWithShiftedWorker(frozen, join(ROOT, 'apps/portal/dist'), 'app');
+      listBuild(app);
+      const home = await frozen.world.serveApp(app);
       const rules = Object.entries(frozen.ports).map(([from, to]) => `MAP 127.0.0.1:${from} 127.0.0.1:${String(to)}`);
       return new FrozenBrowser(frozen, await launchChromium([`--host-resolver-rules=${rules.join()}`]), home);
     } catch (error) {

@@ -25,7 +25,7 @@ declare const text: string, codeFromClaimant: string, codeOnTheKit: string, word
 declare const claimId: string, typed: string;
 declare function warn(message: string): void;
 declare const paths: string[], photo: Uint8Array, file: { name: string; bytes: Uint8Array }, signal: AbortSignal;
-declare const registration: ServiceWorkerRegistration, applicationServerKey: string;
+declare function activeWorkerAt(scope: string): Promise<ServiceWorkerRegistration>;
 declare function save(label: string, bytes: SecretBytes): Promise<void>;
 declare function saveToWallet(secrets: Recovered['secrets']): Promise<void>;
 declare const words: string[], notice: WalletNotice;
