@@ -298,7 +298,7 @@ describe('when a code is entered or photographed', () => {
     await openBackups(resident);
     await page.getByRole('link', { name: 'Recovery kit' }).click();
     await page.setViewportSize(SIZES.phone);
-    await expectText('genuine copy of this portal');
+    await expectText('genuine copy of this app');
     const code = await page.locator('.ward-qr').screenshot();
     page = await (await newPerson()).open(`${federation.home}/#/recover`);
     await takePicture(code);

@@ -55,14 +55,15 @@ describe('when somebody loses a device and recovers on another, all in browsers'
     const { code } = await federation.createInvite();
     await enrolNote(phone, code, { identity: IDENTITY, memorable: MEMORABLE, note: NOTE });
     await continueToKit(phone);
-    await expect(phone.getByText('a genuine copy of this portal')).toBeVisible();
+    await expect(phone.getByText('a genuine copy of this app')).toBeVisible();
     await phone.close();
   });
 
-  it('offers the federation of the guardian that serves the page', async () => {
+  it('starts no recovery from a typed address before she has compared the fingerprint', async () => {
     claimant = await newPerson();
     page = await claimant.open(`${federation.home}/#/recover`);
-    await page.getByRole('button', { name: `Guardians of ${new URL(federation.at(1).url).host}` }).click();
+    await page.getByLabel(/^Code or guardian/).fill(federation.at(1).url);
+    await page.getByRole('button', { name: 'Continue' }).click();
     await expect(page.getByRole('heading', { name: 'Recover your own backup' })).toBeVisible();
     await expect(page.getByRole('heading', { name: 'Valley mint' })).toBeVisible();
     await typeIdentity(page, IDENTITY);

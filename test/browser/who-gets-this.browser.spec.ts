@@ -110,7 +110,7 @@ it('finishes after a lost signal and a closed tab with nothing typed again, and 
 it('uses no technical words on the kit or the family pages', async () => {
   await steps.goToPath(page, '/backups');
   await page.getByRole('link', { name: 'Recovery kit' }).click();
-  await expect(page.getByText('genuine copy of this portal')).toBeVisible();
+  await expect(page.getByText('genuine copy of this app')).toBeVisible();
   await expectPlainPage('Recovery kit');
   for (const [link, title] of [
     ['Who gets this?', 'Who gets this?'],
