@@ -4,6 +4,7 @@ import {
   isListedInBuild,
   isStrayFile,
   mediaTypeOf,
+  NOT_FOUND_FILE,
   portalDigest,
   siteHeaders,
 } from '@wardkeep/protocol/internal';
@@ -31,7 +32,7 @@ const filesIn = (folder) =>
 export function listBuild(folder) {
   const code = readFileSync(join(folder, WORKER), 'utf8').replace(/^const BUILD = .*\n/, '');
   const stored = filesIn(folder)
-    .filter(({ path }) => path !== WORKER)
+    .filter(({ path }) => path !== WORKER && path !== NOT_FOUND_FILE)
     .map((file) => ({ ...file, type: mediaTypeOf(file.path) }));
   const contents = { files: stored, headers: siteHeaders()[''] };
   const id = hashOf(JSON.stringify(contents) + code);

@@ -1,5 +1,5 @@
 /* Makes the app's build a folder that any static host can serve (docs/operations/publishing.md). */
-import { HEADERS_FILE, siteHeaders } from '@wardkeep/protocol/internal';
+import { HEADERS_FILE, NOT_FOUND_FILE, NOT_FOUND_SCRIPT, siteHeaders } from '@wardkeep/protocol/internal';
 import { target } from '@wardkeep/ui/vite';
 import { build } from 'esbuild';
 import { writeFileSync } from 'node:fs';
@@ -7,6 +7,22 @@ import { join, resolve } from 'node:path';
 import { listBuild, WORKER } from '../../scripts/list-build.mjs';
 
 const CHARSET = '<meta charset="utf-8" />';
+
+const NOT_FOUND_PAGE = `<!doctype html>
+<html lang="en">
+  <head>
+    ${CHARSET}
+    <meta name="viewport" content="width=device-width, initial-scale=1" />
+    <meta name="referrer" content="no-referrer" />
+    <title>Wardkeep</title>
+    <script>${NOT_FOUND_SCRIPT}</script>
+  </head>
+  <body>
+    <p>This link is incomplete. Copy the whole link, and open it again.</p>
+    <p lang="es">Este enlace está incompleto. Copie el enlace entero y ábralo de nuevo.</p>
+  </body>
+</html>
+`;
 
 function headersFile() {
   const rules = Object.entries(siteHeaders()).map(([prefix, headers]) => {
@@ -36,6 +52,7 @@ export const staticSite = () => ({
     const entryPoints = [join(root, 'src/offline-copy/offline-worker.ts')];
     await build({ entryPoints, outfile: join(folder, WORKER), bundle: true, minify: true, target });
     writeFileSync(join(folder, HEADERS_FILE), headersFile());
+    writeFileSync(join(folder, NOT_FOUND_FILE), withPolicy(NOT_FOUND_PAGE));
     listBuild(folder);
   },
 });

@@ -70,6 +70,8 @@ const clipboard = () => page.evaluate(() => navigator.clipboard.readText());
 
 /** Serves the portal's files with the policy as Safari 15 reads it, which does not know `'wasm-unsafe-eval'`. */
 async function forbidWebAssembly({ context }: Person, files: string): Promise<void> {
+  // Chromium takes a page that the test has rewritten for a public one, which must ask before it calls loopback.
+  await context.grantPermissions(['local-network-access']);
   await context.route(files, async (route) => {
     if (route.request().url().includes('/v1/')) return route.continue();
     const response = await route.fetch();

@@ -67,6 +67,12 @@ describe("the app's folder", () => {
     expect(policy).not.toMatch(/nonce|unsafe-inline/);
   });
 
+  it('allows the script of its 404 page, and no other inline script', () => {
+    const [, script = ''] = /<script>(.*)<\/script>/.exec(read('404.html')) ?? [];
+    const hash = `'sha256-${createHash('sha256').update(script).digest('base64')}'`;
+    expect(headersOf('/')['content-security-policy']?.match(/'sha256-[^']*'/g)).toEqual([hash]);
+  });
+
   it('gets the headers of _headers from npm run portal', async () => {
     const portal = await readPortal(folder);
     const served = await servePortal(portal, 0);

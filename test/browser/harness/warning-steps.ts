@@ -13,6 +13,8 @@ export async function vetoFromMail(owner: Person, mailText: string): Promise<Pag
     .first()
     .waitFor();
   await holdSpaceOn(page, 'Stop this claim');
-  await page.getByText('Claim stopped').waitFor();
+  // Earlier claims keep their notice.
+  await page.getByText(/^Someone is claiming/).waitFor({ state: 'detached' });
+  await page.getByText('Claim stopped').first().waitFor();
   return page;
 }

@@ -1,6 +1,6 @@
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { BUILD_LIST_FILE, mediaTypeOf, PORTAL_PATH, siteHeaders } from '@wardkeep/protocol/internal';
+import { BUILD_LIST_FILE, mediaTypeOf, NOT_FOUND_FILE, PORTAL_PATH, siteHeaders } from '@wardkeep/protocol/internal';
 import { CliError } from '../command/cli-error.js';
 import { codeOf } from '../input/file-error.js';
 import type { PortalFolder } from './portal-folder.js';
@@ -81,8 +81,13 @@ function respond(portal: PortalFolder, port: number, request: IncomingMessage, r
   const path = ALIASES.get(pathname) ?? pathname.slice(1);
   const bytes = portal.contents.get(path);
   const isRead = request.method === 'GET' || request.method === 'HEAD';
-  if (bytes === undefined || !isRead) {
-    response.writeHead(isRead ? 404 : 405, headers).end();
+  if (!isRead) {
+    response.writeHead(405, headers).end();
+    return;
+  }
+  if (bytes === undefined) {
+    const page = portal.contents.get(NOT_FOUND_FILE);
+    response.writeHead(404, { ...headers, 'Content-Type': mediaTypeOf(NOT_FOUND_FILE) }).end(page);
     return;
   }
   const rules = Object.entries(siteHeaders()).filter(([prefix]) => path.startsWith(prefix));

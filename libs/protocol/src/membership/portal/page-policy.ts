@@ -9,16 +9,18 @@ interface PageRights {
   readonly nonce?: string;
   /** CSP sources that the page may connect to, besides its own origin. */
   readonly origins: readonly string[];
+  /** CSP hashes of the inline scripts that may run. */
+  readonly scripts?: readonly string[];
 }
 
 /**
- * Builds the web apps' `Content-Security-Policy`: same-origin scripts and workers, WebAssembly for Argon2id, no inline
+ * Builds the web apps' `Content-Security-Policy`: same-origin scripts and workers, WebAssembly for Argon2id, no unlisted inline
  * scripts, no forms, only same-origin and blob frames, and connections only to guardians.
  */
-export function pagePolicy({ nonce, origins }: PageRights): string {
+export function pagePolicy({ nonce, origins, scripts = [] }: PageRights): string {
   return [
     "default-src 'none'",
-    "script-src 'self' 'wasm-unsafe-eval'",
+    ["script-src 'self' 'wasm-unsafe-eval'", ...scripts].join(' '),
     nonce === undefined ? "style-src 'self'" : `style-src 'self' 'nonce-${nonce}'`,
     "img-src 'self' data: blob:",
     "font-src 'self'",

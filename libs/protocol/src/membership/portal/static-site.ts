@@ -7,6 +7,17 @@ export const BUILD_LIST_FILE = 'build.json';
 /** Tells a static host which headers to send. Hosts that read it do not serve it. */
 export const HEADERS_FILE = '_headers';
 
+/** Most hosts answer an unknown path with this page. */
+export const NOT_FOUND_FILE = '404.html';
+
+/**
+ * That page's script. If a messenger has encoded a link's `#`, it makes the rest a fragment again, which the app then repairs.
+ * It is inline, because the page does not know where the app's folder begins.
+ */
+export const NOT_FOUND_SCRIPT =
+  "{const mark=/%(25)*23/;if(mark.test(location.pathname))location.replace(location.href.replace(mark,'#$&'))}";
+const NOT_FOUND_HASH = "'sha256-PZlZpWcjfhj/2++0FjgOlK3WzPVoSzFb85ilClhMWr8='";
+
 /** Whether a file of the folder is listed in {@link BUILD_LIST_FILE}, and so counts for the digest. */
 export const isListedInBuild = (path: string): boolean => path !== BUILD_LIST_FILE && path !== HEADERS_FILE;
 
@@ -14,7 +25,7 @@ export const isListedInBuild = (path: string): boolean => path !== BUILD_LIST_FI
 export const siteHeaders = () =>
   ({
     '': {
-      'Content-Security-Policy': pagePolicy({ origins: ANY_GUARDIAN }),
+      'Content-Security-Policy': pagePolicy({ origins: ANY_GUARDIAN, scripts: [NOT_FOUND_HASH] }),
       'Cross-Origin-Opener-Policy': 'same-origin',
       'Cross-Origin-Resource-Policy': 'same-origin',
       'Permissions-Policy': 'camera=(self), microphone=(), geolocation=(), payment=(), usb=()',
