@@ -29,7 +29,7 @@ async function visitAfterEnrolment(choices: { readonly mail?: string }): Promise
 /** The page has one box, which does not have the colour of a warning. */
 async function expectCalmStep(kind: string): Promise<void> {
   await expect(page.getByText('Protected: 3 of 3 guardians')).toBeVisible();
-  const boxes = page.locator('main .mantine-Alert-root');
+  const boxes = page.locator('main .mantine-Alert-root:visible');
   await expect(page.locator(`[data-step=${kind}]`).locator('.mantine-Alert-root')).toBeVisible();
   expect(await boxes.count()).toBe(1);
   expect(await boxes.getAttribute('style')).not.toMatch(/color-(yellow|red)/);

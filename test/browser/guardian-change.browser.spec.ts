@@ -125,11 +125,13 @@ describe('when a guardian was restored without a quorum (attended restore)', () 
 describe('when a check-up fails because the config has changed', () => {
   const alert = (name: string) => page.getByRole('alert', { name });
 
-  it('reports FEDERATION_MOVED as an incomplete step, and succeeds on retry', async () => {
+  it('asks her to try again after FEDERATION_MOVED, and succeeds on retry', async () => {
     const message = 'guardian 2 is in another epoch than this device';
     const fields = { code: 'FEDERATION_MOVED', index: 2, reason: 'EPOCH_OVER' };
     await openBackupsWithCheckUp({ error: { name: 'MovedError', message, fields } });
-    await expect(alert('Your guardians have changed').getByText('This step was not completed')).toBeVisible();
+    await expect(
+      alert('Your guardians have changed').getByText('Try again so that this device gets the new list'),
+    ).toBeVisible();
     await reviewInBothLanguages('backups-federation-moved');
     await page.getByRole('button', { name: 'Check again' }).click();
     await expectText(HOLD);

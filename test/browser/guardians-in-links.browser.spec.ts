@@ -159,12 +159,12 @@ describe('when she has no link', () => {
 
 describe('when the guardians have chosen another home', () => {
   it('asks for a new kit, which names that home, until she has saved one', async () => {
-    const home = `${federation.home}/new`;
+    const home = await federation.world.serveApp();
     await agreeOnHome(guardians, home);
-    const page = await phoneWith(owner.device);
+    const page = await importDeviceState(await newPerson(), home, owner.device);
     const task = page.getByRole('link', { name: /^Print a new recovery kit/ });
     expect(await task.count()).toBe(0);
-    await page.goto(appLink(federation.home, '/', current));
+    await page.goto(appLink(home, '/', current));
     await task.waitFor();
     await look(page, 'new-kit');
     await task.click();

@@ -3,6 +3,7 @@
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { changeOwnerContact } from '@wardkeep/client/internal';
 import { findFreePort } from '@wardkeep/testing/free-ports';
+import { parseInvite } from '@wardkeep/protocol/internal';
 import type { Browser, Page } from 'playwright-core';
 import { claimAs, enrolPerson } from '../e2e/support/claims/index.js';
 import { statusOf } from '../e2e/support/fire.js';
@@ -31,7 +32,8 @@ async function expectWarningWithNewUrl(mail: string): Promise<void> {
   await changeOwnerContact(device, { backupId, mail });
   await claimAs(federation, identity, { approvedBy: [1] });
   const warning = await waitFor('the warning', () => inbox.textsTo(mail, 'Someone is trying to recover')[0]);
-  expect(warning).toContain(`${newUrl()}/#/backups`);
+  expect(warning).toContain(`${newUrl()}/?pause#`);
+  expect(parseInvite(/guardians=(\w+)/.exec(warning)![1]!).guardianUrls).toContain(newUrl());
   expect(warning).not.toContain(node.url);
 }
 
