@@ -385,3 +385,13 @@ tests:
         expr: count by (alertname, instance, severity) (ALERTS{alertstate="firing"})
         exp_samples:
           - { labels: '{alertname="WardkeepRejectedWarning", instance="a", severity="warning"}', value: 1 }
+
+  - name: home-down is raised
+    interval: 1m
+    input_series:
+      - { series: 'wardkeep_condition{job="wardkeep", instance="a", condition="home-down"}', values: '0 1' }
+    promql_expr_test:
+      - eval_time: 1m
+        expr: count by (alertname, instance, severity) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - { labels: '{alertname="WardkeepHomeDown", instance="a", severity="warning"}', value: 1 }

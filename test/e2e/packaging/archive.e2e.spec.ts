@@ -128,8 +128,9 @@ describe('when npm installs the archive into an empty prefix', () => {
     const admin = `http://127.0.0.1:${String(node.json.ports.admin)}`;
     for (const page of [url, admin]) {
       const answer = await fetch(page);
-      expect(answer.headers.get('content-type')).toContain('text/html');
+      // The text comes first, because a refusal gives its reason there.
       expect(await answer.text()).toContain('<script');
+      expect(answer.headers.get('content-type')).toContain('text/html');
     }
     const status = await wardkeep('guardian', 'status', '--dir', dir);
     expect(status).toContain('Running');

@@ -15,7 +15,7 @@ import { storedVetoesOf } from '../owner/veto.js';
 import { exportState } from './export-state.js';
 import { exportMove } from './move.js';
 
-/** Input to {@link exportFederation}. */
+/** Input to `exportFederation`. */
 export interface LeaveInput {
   readonly federationId: FederationId;
   readonly passphrase: string;
@@ -25,10 +25,10 @@ export interface LeaveInput {
   readonly names?: Readonly<Record<string, IdentityInput>>;
 }
 
-/** Result of {@link exportFederation}. */
+/** Result of `exportFederation`. */
 export interface FederationExport {
   readonly text: string;
-  /** Public ids of what the text holds and guardians cannot give back, for {@link eraseExported}. */
+  /** Public ids of what the text holds and guardians cannot give back, for `eraseExported`. */
   readonly holdings: readonly string[];
 }
 
