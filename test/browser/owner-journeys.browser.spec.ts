@@ -127,6 +127,8 @@ describe('when an owner leaves a seed and a will to one person', () => {
 
   it('adds a will within 3 screens, 3 fields and 250 words', async () => {
     await goHome(page);
+    // The check-up's result has more words than the text that precedes it.
+    await expectText(/has no claims/);
     const journey = await Journey.start(page);
     await follow(/^Plan your inheritance/);
     await follow('Add a will');
