@@ -48,10 +48,12 @@ describe('when the demo is the first command in a fresh clone', () => {
       'generating database clients',
       'compiling',
       'bundling the programs',
+      'building apps/admin',
+      'building apps/portal',
+      'building apps/portal/emergency',
+      'building apps/portal/guardian-page',
     ]);
-    expect(['node_modules/jest', 'node_modules/vite', 'apps/portal/dist', 'npm-shrinkwrap.json'].filter(has)).toEqual(
-      [],
-    );
+    expect(['node_modules/jest', 'npm-shrinkwrap.json'].filter(has)).toEqual([]);
     bundlesOfDemo = await listBundles();
   });
 
