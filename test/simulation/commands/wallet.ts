@@ -8,6 +8,7 @@ import {
   protectWallet,
   readState,
   restoreWallet,
+  type WalletNotice,
 } from '@wardkeep/client/internal';
 import { fromUtf8, utf8 } from '@wardkeep/crypto/internal';
 import {
@@ -183,6 +184,22 @@ export const rewriteInvites = command({
   },
 });
 
+const isOtherAddress = (notice: WalletNotice): notice is WalletNotice & { backupId: string } =>
+  notice.type === 'change-unfinished' && notice.subject === 'mail';
+
+/**
+ * One address is meant for all her items, so each wallet with another one is reported (promise 10). A recovery leaves open which
+ * address that is. Other items may lack a stored name, and could then be a spouse's.
+ */
+function expectOneAddress(life: Life, device: Device, reported: readonly string[]): void {
+  const mailOf = ({ policies }: RealItem) => policies.at(-1)!.mail;
+  const wallets = walletItems(life).filter((item) => item.device === device);
+  const isMeant = (kept: RealItem): boolean =>
+    wallets.every((item) => reported.includes(item.backupId!) === (mailOf(item) !== mailOf(kept)));
+  const candidates = activeItems(life).filter((item) => item.device === device && !reported.includes(item.backupId!));
+  if (!candidates.some(isMeant)) life.fail('status', 'a notice about a wallet’s address is wrong or missing');
+}
+
 /** Each start shows every claim that she can veto, and a death notice until she answers it (promises 2, 5 and 10). */
 export const startWallet = command({
   name: 'start-wallet',
@@ -193,7 +210,10 @@ export const startWallet = command({
     const { owner, device, backupId } = item;
     owner.contacts.push(Date.now());
     const notices = await life.onDevice(device, (context) => checkWallets(context, [walletOf(newestOf(item))]));
+    const lacking = notices.flatMap((each) => (isOtherAddress(each) ? each.backupId : []));
+    expectOneAddress(life, device, lacking);
     const shown = notices
+      .filter((each) => !isOtherAddress(each))
       .filter((each) => ('backupId' in each ? each.backupId === backupId : each.type !== 'restore-unfinished'))
       .map((each) => (each.type === 'claim' ? each.claimId : each.type));
     const expected: string[] = life.openClaims
