@@ -15,9 +15,7 @@ export function findHomeChange(votes: readonly HomeVote[], membership: Membershi
   const home = findHome(votes, membership);
   if (home === null) return null;
   const first = findFirstAt(home, votes, membership);
-  const times = votes.filter(({ text }) => first.proof.includes(text)).map(({ body }) => body.issuedAt);
-  const since = membership.findEpoch(first.epoch)?.size.quorumReachedAt(times) ?? null;
-  return since === null ? null : { home, since, id: [first.epoch, first.number, first.url].join(' ') };
+  return { home, since: first.signedAt, id: [first.epoch, first.number, first.url].join(' ') };
 }
 
 /** Goes back through the homes before this one for as long as they have its address. */
