@@ -319,6 +319,12 @@ export function sampleStatements(
       backupId,
       newOwnerKey: signingKeyField.parse(bytes(32)),
     }),
+    'backup-match': signAsGuardian(federation, one, 'backup-match', {
+      claimId: about.claimId,
+      backupId,
+      ground: 'kit',
+      lostAt: null,
+    }),
     'will-match': signAsGuardian(federation, one, 'will-match', {
       claimId: about.claimId,
       backupId,

@@ -7,6 +7,7 @@ import {
   type ClaimKind,
   type FederationSize,
   type PathHeader,
+  type SeedDoubt,
 } from '@wardkeep/protocol/internal';
 import { reportedCorrection, federationTime } from '../core/clock-correction.js';
 import { acrossEpochs } from '../core/across-epochs.js';
@@ -67,7 +68,9 @@ export interface ClaimedBackupStatus extends ClaimableVersion {
   readonly isDeletionVoid?: true;
   /** Set if the guardians lost a newer version. This one opens with the words of its own time, and may lack later secrets. */
   readonly isOlder?: true;
-  /** The unlock method of the claimed path; `quorum` needs no input. Null if the backup lacks that path. */
+  /** Set if someone else may have chosen its seeds. Adopt none of them: lead the user to move their funds to a new seed. */
+  readonly doubt?: SeedDoubt;
+  /** The unlock method of the claimed path; `name` and `quorum` need no input. Null if the backup lacks that path. */
   readonly unlock: PathHeader['unlock'] | null;
 }
 
@@ -84,6 +87,8 @@ export interface ClaimStatusReport extends ClaimSummary {
   readonly backups: readonly ClaimedBackupStatus[];
   /** Whether q guardians list all that they have under the claimed name. Until then, more may appear. */
   readonly isListed: boolean;
+  /** Set if the name has backups without a sentence that too few guardians have matched to this claim. They still can. */
+  readonly hasUnmatched?: true;
   /** What a recovery has restored and what is left. Absent for heirs, and while nothing is listed or restored. */
   readonly items?: readonly RestoreItem[];
   /** The totals of `items` and `wills`. Present whenever `items` is. */

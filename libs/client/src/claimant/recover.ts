@@ -3,12 +3,16 @@ import { cryptoReady } from '@wardkeep/crypto/internal';
 import {
   claimedPath,
   claimRules,
+  identityInputOf,
+  normalizeIdentity,
   normalizeMemorableText,
   parseEnvelopeOf,
   QUORUM_PHRASE,
   wipeStretched,
   type BackupSecret,
   type ManifestHeader,
+  type PathHeader,
+  type SeedDoubt,
   type StatementId,
 } from '@wardkeep/protocol/internal';
 import {
@@ -82,6 +86,8 @@ export interface Recovered {
   readonly deletedAt?: number;
   /** Set if an override covers that deletion. A thief may have signed it, or the owner herself. */
   readonly isDeletionVoid?: true;
+  /** Set if someone else may have chosen its seeds. Adopt none of them: lead the user to move their funds to a new seed. */
+  readonly doubt?: SeedDoubt;
   readonly culprits: readonly Culprit[];
   readonly ownership: Ownership;
 }
@@ -233,6 +239,12 @@ function enoughFor(claim: OpenedClaim): NonNullable<Parameters<typeof queryClaim
   };
 }
 
+/** What stands in for memorable information on a path that needs none. */
+function wordsOf({ clock }: ClientContext, { stored: { sent } }: OpenedClaim, { unlock }: PathHeader): string | null {
+  if (unlock === 'quorum') return QUORUM_PHRASE;
+  return unlock === 'name' && sent ? normalizeIdentity(identityInputOf(sent.identity), clock.now()).canonical : null;
+}
+
 /** Blinds the first form of the text that is not known to be wrong. */
 async function makeGuess(
   context: ClientContext,
@@ -248,8 +260,7 @@ async function makeGuess(
   if (path === null || header === undefined || commitments === undefined) {
     throw new InputError('BACKUP_NOT_FOUND', 'the backup cannot be recovered on this path');
   }
-  // A `quorum` path uses a public constant in place of memorable information.
-  const text = header.unlock === 'quorum' ? QUORUM_PHRASE : typed;
+  const text = wordsOf(context, claim, header) ?? typed;
   if (text === null)
     throw new InputError('MEMORABLE_MISSING', 'this backup needs memorable information or the phrase for heirs');
   const prepare = async (form: string): Promise<Guess> => {

@@ -21,7 +21,7 @@ import { confirmAndStore, discover } from '../federation/join.js';
  * ```
  * @param invite - an invite code, or Fedimint meta that contains one
  * @param identity - the owner's identity, as written in their identity document
- * @param memorable - the memorable information as typed; null for a will
+ * @param memorable - the memorable information as typed; null for a will; undefined with the option `lock: 'name'`
  * @throws as `join` and `enrol`; after a successful join, `resumeEnrolment` continues an interrupted enrolment
  */
 export async function joinAndEnrol(
@@ -29,7 +29,7 @@ export async function joinAndEnrol(
   invite: string | FedimintMeta,
   secret: BackupSecret,
   identity: IdentityInput,
-  memorable: string | null,
+  memorable: string | null | undefined,
   options: Partial<Omit<EnrolRequest, 'federationId' | 'identity' | 'memorable'>> = {},
 ): Promise<EnrolmentResult> {
   await cryptoReady();

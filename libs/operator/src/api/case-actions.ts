@@ -64,6 +64,24 @@ const chosenReason = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('given-up') }),
 ]);
 
+/** One thing besides papers that ties the claim to a backup that is locked by a name. The node checks the first two. */
+const ground = z.discriminatedUnion('kind', [
+  /** The kit's code as scanned, or the backup's id as printed on it. */
+  z.strictObject({ kind: z.literal('kit'), code: z.string().min(1).max(8192) }),
+  /** The number or address that the claimant says was enrolled. It matches every backup that has it. */
+  z.strictObject({ kind: z.literal('contact'), stated: lineField(200) }),
+  /** The guardian knows her as the member who enrolled this backup. */
+  z.strictObject({ kind: z.literal('member'), backupId: backupIdField }),
+]);
+
+/** POST /admin/v1/cases/:claimId/backup-match: a match that did not come with this guardian's approval. */
+export const backupMatchRequest = z.strictObject({
+  grounds: z.array(ground).min(1).max(8),
+  /** The first moment at which the owner may no longer have had her phone. Null if she still has it, and for heirs. */
+  lostAt: timestampField.nullable(),
+});
+export type BackupMatchRequest = z.infer<typeof backupMatchRequest>;
+
 /** POST /admin/v1/cases/:claimId/vote. An approval includes the identity as the operator read it from the documents. */
 export const voteRequest = z.discriminatedUnion('decision', [
   z
@@ -75,6 +93,8 @@ export const voteRequest = z.discriminatedUnion('decision', [
       formerBirthDate: formerBirthDate.optional(),
       method,
       documents: documents.min(1),
+      /** Matches backups that are locked by a name. If a ground fits none, the approval is not signed either. */
+      match: backupMatchRequest.optional(),
       /** Inheritance claims only: the names of the deceased from the documents, and how the death was verified. */
       death: z
         .strictObject({

@@ -1,6 +1,13 @@
 /** Admin API schema for one backup in a case. */
 import * as z from 'zod';
-import { DOUBLING_REASONS, pathField, type ReadonlyView, timestampField } from '@wardkeep/protocol/internal';
+import {
+  DOUBLING_REASONS,
+  MATCH_GROUNDS,
+  pathField,
+  type ReadonlyView,
+  SEED_DOUBTS,
+  timestampField,
+} from '@wardkeep/protocol/internal';
 import { CASE_BACKUP_STATUSES } from '../cases/backup-status.js';
 import { idText } from './id-text.js';
 import { identityView } from './case-names.js';
@@ -26,6 +33,26 @@ export const caseBackup = z.object({
   isOlder: z.boolean().optional(),
   /** The owner's contact details. Untrusted: written by the backup's creator. */
   contact: z.string().nullable(),
+  /** Present if it has no sentence, so that guardians must match it to the claim. */
+  byName: z
+    .object({
+      /** The matches that count, with each guardian's name. */
+      matches: z.array(
+        z.object({ guardian: z.string(), ground: z.enum(MATCH_GROUNDS), lostAt: timestampField.nullable() }),
+      ),
+      /** Whether enough guardians have matched it. */
+      isMatched: z.boolean(),
+      /** Whether this guardian's match is missing, and could still count. */
+      mayMatch: z.boolean(),
+      /** Whether it has a number or an address. `contact` is null until this guardian has matched it. */
+      hasContact: z.boolean(),
+      /** When each of the backup's versions was saved, oldest first. */
+      savedAt: z.array(timestampField),
+      doubt: z.enum(SEED_DOUBTS).nullable(),
+    })
+    .optional(),
+  /** The guardian whose invite admitted its first owner, and whether that was a slip with her name. Absent if unknown. */
+  invitedBy: z.object({ guardian: z.string(), isSlip: z.boolean() }).optional(),
   held: z.boolean(),
   /** Whether a newer version has replaced it. It gets no tickets or releases unless an override restores it. */
   isSuperseded: z.boolean(),

@@ -1,5 +1,6 @@
 /** The items in a claim query's response. */
 import * as z from 'zod';
+import { SEED_DOUBTS } from '../decision/seed-doubt.js';
 import { CLAIMED_BACKUP_STATUSES } from '../decision/status/backup-state.js';
 import { base64urlOf, base64urlUpTo, envelopeTextField, timestampField } from '../statements/fields.js';
 
@@ -34,6 +35,8 @@ export const claimedBackup = z.object({
   isOlder: z.boolean().optional(),
   /** Set if an override covers this version, also during its delay. */
   isVoid: z.boolean().optional(),
+  /** Present if the claimant must move the funds of this version's seeds to new ones. */
+  doubt: z.enum(SEED_DOUBTS).optional(),
   /** For a recovery: set if the new owner must ask in a check-up whether she has conditions to choose. */
   hasOtherPolicies: z.boolean().optional(),
   /** Highest attempt number counted here and the limit in force (successful attempts already added). */

@@ -216,6 +216,11 @@ export const claimQueryResponse = z.object({
   backups: z.array(claimedBackup).max(LIMITS.backupsPerClaim),
   /** True once this node lists all that it has under the claimed name. Until then, an empty list means nothing. */
   isListed: z.boolean().optional(),
+  /**
+   * True from the q-th approval if the name has backups without a sentence that too few guardians have matched to this claim.
+   * No list has them, because a backup's id is a ground for matching it.
+   */
+  hasUnmatched: z.boolean().optional(),
   /** Backups that this claim cannot open, if any. `reason` is `deleted`, `renamed`, `left-behind`, `damaged`, `expired` or `after-release`. */
   unavailable: z.array(unavailableBackup).max(LIMITS.backupsPerClaim).optional(),
   /** The wills that a recovery can take over. Absent from an inheritance claim, and until this node can tell. */

@@ -1,6 +1,7 @@
 /** Verifies a manifest in isolation. */
 import { decodeBase64url, parsePoint } from '@wardkeep/crypto/internal';
 import { requireKdfInBounds } from '../encryption/stretch.js';
+import { isLockedByName } from '../encryption/memorable/wordless-paths.js';
 import { ProtocolError } from '../errors.js';
 import { LIMITS } from '../limits.js';
 import type { PathHeader } from '../statements/backups.js';
@@ -25,7 +26,7 @@ interface ExpectedManifest {
 }
 
 const UNLOCKS: Readonly<Record<Path, readonly PathHeader['unlock'][]>> = {
-  recovery: ['memorable'],
+  recovery: ['memorable', 'name'],
   inheritance: ['phrase', 'quorum'],
 };
 
@@ -61,6 +62,9 @@ function requireConsistent({ header, encryptedKeyDigests, macs }: Body<'manifest
   if (!samePaths(header.paths, encryptedKeyDigests) || !samePaths(header.paths, macs)) {
     throw new ProtocolError('MANIFEST_INVALID', 'header, digests and macs must name the same paths');
   }
+  // The bundle holds the heirs' phrase, which may also open her other items.
+  if (isLockedByName(header) && header.paths.inheritance?.unlock === 'phrase')
+    throw new ProtocolError('MANIFEST_INVALID', 'a backup that is locked by a name must have no phrase for heirs');
   const paths = pathEntries(header.paths).map(([, path]) => path);
   const keys = [header.ownerKey, ...paths.map(({ claimKey }) => claimKey)];
   const salts = paths.map(({ salt }) => salt);

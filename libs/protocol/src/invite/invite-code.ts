@@ -16,7 +16,7 @@ import { INVITE_LIMITS, requireInvite, type Invite } from './invite.js';
 /** Human-readable part of an invite code; with bech32's separator every code begins with `wk1`. */
 const INVITE_PREFIX = 'wk';
 
-/** Field tags. A number is never reassigned, and unknown tags are skipped. `paper-code.ts` uses 8 to 14. */
+/** Field tags. A number is never reassigned, and unknown tags are skipped. `paper-code.ts` uses 8 to 16. */
 const TAG = Object.freeze({
   /** Always first: the total length in bytes, which distinguishes a truncated code from a mistyped one. */
   length: 0,

@@ -1,9 +1,10 @@
-/** The code on a recovery kit or a letter: an invite with further fields, which `parseInvite` skips. */
-import { concatBytes, utf8 } from '@wardkeep/crypto/internal';
+/** The code on a recovery kit, a letter or a member's slip: an invite with further fields, which `parseInvite` skips. */
+import { concatBytes, decodeBase64url, encodeBase64url, utf8 } from '@wardkeep/crypto/internal';
 import type { IdentityInput } from '../encryption/identity/normalize-identity.js';
 import { identityInputOf, typedIdentity } from '../encryption/identity/typed-identity.js';
 import { ProtocolError } from '../errors.js';
 import { plainDate } from '../input/digits.js';
+import { backupIdField, type BackupId } from '../statements/fields.js';
 import { encodeInviteParts, inviteParts, parseInviteParts, readText, type TaggedPart } from './invite-code.js';
 import type { Invite } from './invite.js';
 
@@ -11,19 +12,29 @@ import type { Invite } from './invite.js';
 export interface PaperCode {
   readonly invite: Invite;
   /** Null for a plain invite, and for a paper whose version or kind this release does not know. */
-  readonly kind: 'kit' | 'letter' | null;
+  readonly kind: PaperKind | null;
   /** The owner's identity, as it was typed at enrolment. */
   readonly owner?: IdentityInput | undefined;
   /** The addressee of a letter. */
   readonly beneficiary?: Pick<IdentityInput, 'surname' | 'givenNames'> | undefined;
+  /** On a slip: the member's phone number, as `+254712345678`. */
+  readonly phone?: string | undefined;
+  /** On a kit: the owner's backups that are locked by her name. Guardians match a claim to them by these ids. */
+  readonly backupIds?: readonly BackupId[] | undefined;
 }
+
+/** A slip is an invite that admits only its `owner`. It alone has an enrolment token. */
+type PaperKind = 'kit' | 'letter' | 'slip';
 
 const VERSION = 1;
 /** Holds the version and the kind, one byte each. */
 const PAPER_TAG = 8;
-const KINDS = Object.freeze({ kit: 1, letter: 2 });
+const KINDS = Object.freeze({ kit: 1, letter: 2, slip: 3 });
 const OWNER_TAGS = Object.freeze({ surname: 9, givenNames: 10, dateOfBirth: 11, cyrillicLanguage: 12 });
 const BENEFICIARY_TAGS = Object.freeze({ surname: 13, givenNames: 14 });
+const PHONE_TAGS = Object.freeze({ phone: 15 });
+/** One field for each id. */
+const BACKUP_ID_TAG = 16;
 /** A longer text continues in further fields with the same tag. */
 const FIELD_BYTES = 255;
 
@@ -33,14 +44,14 @@ type Tags = Readonly<Record<string, number>>;
 type Texts = Readonly<Record<string, string | undefined>>;
 
 /**
- * Encodes the code of a kit or a letter. Every reader of invites accepts it, in this release and in earlier ones.
+ * Encodes the code of a kit, a letter or a slip. Every reader of invites accepts it, in this release and in earlier ones.
  *
- * @throws ProtocolError INVITE_MALFORMED for an enrolment token, which must not be printed, or an invalid name
+ * @throws ProtocolError INVITE_MALFORMED for an enrolment token on a kit or a letter, or an invalid name or number
  * @throws ProtocolError as `encodeInvite`
  */
-export function encodePaperCode(paper: PaperCode & { readonly kind: 'kit' | 'letter' }): string {
-  const { invite, kind, owner, beneficiary } = paper;
-  requireNoToken(invite);
+export function encodePaperCode(paper: PaperCode & { readonly kind: PaperKind }): string {
+  const { invite, kind, owner, beneficiary, phone, backupIds = [] } = paper;
+  if (kind !== 'slip') requireNoToken(invite);
   return encodeInviteParts([
     ...inviteParts(invite),
     { tag: PAPER_TAG, value: Uint8Array.of(VERSION, KINDS[kind]) },
@@ -48,11 +59,13 @@ export function encodePaperCode(paper: PaperCode & { readonly kind: 'kit' | 'let
       ? []
       : textParts(OWNER_TAGS, { ...parseOwner({ ...owner, dateOfBirth: plainDate(owner.dateOfBirth) }) })),
     ...(beneficiary === undefined ? [] : textParts(BENEFICIARY_TAGS, parseBeneficiary(beneficiary))),
+    ...(phone === undefined ? [] : textParts(PHONE_TAGS, { phone: parsePhone(phone) })),
+    ...backupIds.map((id) => ({ tag: BACKUP_ID_TAG, value: decodeBase64url(id) })),
   ]);
 }
 
 /**
- * Parses a scanned or pasted kit, letter or plain invite, alone or in a link.
+ * Parses a scanned or pasted kit, letter, slip or plain invite, alone or in a link.
  *
  * @throws ProtocolError INVITE_MALFORMED for invalid paper fields. The message never quotes a name.
  * @throws ProtocolError as `parseInvite`
@@ -61,7 +74,9 @@ export function parsePaperCode(text: string): PaperCode {
   const { invite, parts } = parseInviteParts(text);
   const kind = readKind(parts);
   if (kind === null) return { invite, kind };
-  requireNoToken(invite);
+  if (kind !== 'slip') requireNoToken(invite);
+  const phone = readTexts(PHONE_TAGS, parts)?.['phone'];
+  const backupIds = parts.filter(({ tag }) => tag === BACKUP_ID_TAG).map(({ value }) => parseBackupId(value));
   const owner = readTexts(OWNER_TAGS, parts);
   const beneficiary = readTexts(BENEFICIARY_TAGS, parts);
   return {
@@ -69,6 +84,8 @@ export function parsePaperCode(text: string): PaperCode {
     kind,
     ...(owner !== null && { owner: parseOwner(owner) }),
     ...(beneficiary !== null && { beneficiary: parseBeneficiary(beneficiary) }),
+    ...(phone !== undefined && { phone: parsePhone(phone) }),
+    ...(backupIds.length > 0 && { backupIds }),
   };
 }
 
@@ -84,7 +101,7 @@ function readKind(parts: readonly TaggedPart[]): PaperCode['kind'] {
   if (more.length > 0 || field.value.length === 0) throw malformed('must have one version');
   if (field.value[0] !== VERSION) return null;
   if (field.value.length !== 2) throw malformed('must have a kind of one byte');
-  return (['kit', 'letter'] as const).find((kind) => KINDS[kind] === field.value[1]) ?? null;
+  return (['kit', 'letter', 'slip'] as const).find((kind) => KINDS[kind] === field.value[1]) ?? null;
 }
 
 function parseOwner(texts: unknown): IdentityInput {
@@ -96,6 +113,17 @@ function parseOwner(texts: unknown): IdentityInput {
 function parseBeneficiary({ surname, givenNames }: Texts): NonNullable<PaperCode['beneficiary']> {
   const { data } = typedName.safeParse({ surname, givenNames });
   if (data === undefined) throw malformed('has an invalid name for the beneficiary');
+  return data;
+}
+
+function parsePhone(text: string): string {
+  if (!/^\+\d{4,17}$/.test(text)) throw malformed('has an invalid phone number');
+  return text;
+}
+
+function parseBackupId(bytes: Uint8Array): BackupId {
+  const { data } = backupIdField.safeParse(encodeBase64url(bytes));
+  if (data === undefined) throw malformed('has an invalid backup id');
   return data;
 }
 

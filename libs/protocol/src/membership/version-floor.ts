@@ -1,5 +1,5 @@
 /** The oldest release that guardians may run (docs/protocol/statements.md#the-version-floor). */
-export const VERSION_FLOOR = '0.23.0';
+export const VERSION_FLOOR = '0.24.0';
 
 /**
  * Compares major, minor and patch, and ignores any suffix. A text that is no version is below the floor. A version is a

@@ -23,8 +23,8 @@ import {
 
 /** Public parameters of one path of a backup. */
 const pathHeader = z.strictObject({
-  /** The secret that opens the path: memorable information, the heirs' phrase, or none besides the guardians' approval. */
-  unlock: z.enum(['memorable', 'phrase', 'quorum']),
+  /** What opens the path: memorable information, the owner's name, the heirs' phrase, or only the guardians' approval. */
+  unlock: z.enum(['memorable', 'name', 'phrase', 'quorum']),
   /** Number of wrong guesses before the path locks. */
   guessLimit: z.int().min(1).max(LIMITS.guessLimitMaximum),
   kdf: z.strictObject({
@@ -185,6 +185,8 @@ export const policy = defineStatement('policy', 'owner', {
   isChoice: z.literal(true).optional(),
   /** It comes with a renewal and counts only from that renewal's commit, so nobody can submit it as a change. */
   needsCommit: z.literal(true).optional(),
+  /** A program signed it while its owner may have been absent, so it is no sign of life. */
+  isUnattended: z.literal(true).optional(),
   paths: z
     .strictObject({ recovery: recoveryPolicy.optional(), inheritance: inheritancePolicy.optional() })
     .refine((paths) => paths.recovery !== undefined || paths.inheritance !== undefined, {
@@ -228,6 +230,8 @@ export const commit = defineStatement('commit', 'owner', {
   receipts: z.array(envelopeTextField).min(1).max(50),
   /** Digests of the parcels for guardians that gave no receipt. The other guardians store and deliver those parcels. */
   absentParcels: perGuardian({ digest: digestField }),
+  /** A program signed it while its owner may have been absent, so it is no sign of life. */
+  isUnattended: z.literal(true).optional(),
 });
 
 /** A guardian learned of a version's commit only when its shares were gone. With q of these, the commit is disregarded. */

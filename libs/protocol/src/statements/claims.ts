@@ -139,6 +139,26 @@ export const vote = defineStatement('vote', 'guardian', {
   replaces: statementIdField.optional(),
 });
 
+/**
+ * What ties a claim to a backup besides identity papers: the owner's kit with the backup's id, the enrolled number or address
+ * as the claimant stated it, or the guardian's own knowledge of the member who enrolled it.
+ */
+export const MATCH_GROUNDS = ['kit', 'contact', 'member'] as const;
+export type MatchGround = (typeof MATCH_GROUNDS)[number];
+
+/**
+ * A guardian states that a backup locked by a name belongs to the person whom a claim is about, and not to a namesake. It
+ * counts for as long as that guardian approves the claim. A guardian may sign one for each ground.
+ */
+export const backupMatch = defineStatement('backup-match', 'guardian', {
+  claimId: statementIdField,
+  backupId: backupIdField,
+  /** What ties the claim to the backup besides identity papers. */
+  ground: z.enum(MATCH_GROUNDS),
+  /** From when, by the claimant's word, the owner no longer had her phone. Null if she still has it, and for heirs. */
+  lostAt: timestampField.nullable(),
+});
+
 /** The owner blocks a claim on one backup. The claim continues for other backups of the same identity. */
 export const veto = defineStatement('veto', 'owner', { claimId: statementIdField, backupId: backupIdField });
 

@@ -6,6 +6,7 @@ import {
   envelopeTextField,
   generationField,
   indexField,
+  digestField,
   inviteIdField,
   lineField,
   nonceField,
@@ -137,6 +138,8 @@ export const invite = defineStatement('invite', 'guardian', {
     .int()
     .min(1024)
     .max(1024 * LIMITS.payloadBytes),
+  /** SHA-256(lookupId ‖ nonce) of the only person whom it admits. The nonce derives from the token. Absent if it admits anyone. */
+  identityDigest: digestField.optional(),
 });
 
 /** Revokes an invite. Any guardian may sign it. */

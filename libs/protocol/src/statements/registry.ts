@@ -70,6 +70,7 @@ export const STATEMENT_SCHEMAS = Object.freeze({
   certified: inheritance.certified,
   hold: inheritance.hold,
   'death-notice': inheritance.deathNotice,
+  'backup-match': claims.backupMatch,
   veto: claims.veto,
   override: claims.override,
   'dated-override': claims.datedOverride,

@@ -105,6 +105,15 @@ pub struct Dispute {
     pub ends_at: Option<u64>,
 }
 
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+#[serde(rename_all = "kebab-case")]
+pub enum ClaimedBackupStatusDoubt {
+    AfterLoss,
+    ContactOnly,
+    SeveralKeys,
+}
+
 /// `releasable`: enough guardians would release it now. `released`: the same, and this claim has opened it
 /// before. `expired`: the claim has ended for it. `unknown`: it depends on guardians who did not respond, or
 /// cannot act at present.
@@ -133,6 +142,7 @@ pub enum ReleaseStatus {
 pub enum Unlock {
     /// The owner's memorable information.
     Memorable,
+    Name,
     /// The phrase for heirs.
     Phrase,
     /// Nothing.
@@ -158,6 +168,10 @@ pub struct ClaimedBackupStatus {
     /// Set if it is `vetoed` although the owner is not known to have vetoed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub dispute: Option<Dispute>,
+    /// Set if someone else may have chosen its seeds. Adopt none of them: lead the user to move their funds to a
+    /// new seed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub doubt: Option<ClaimedBackupStatusDoubt>,
     /// How often the memorable information may still be tried.
     pub guesses_left: u64,
     /// Set if an override covers that deletion. A thief may have signed it, or the owner herself.
@@ -178,7 +192,8 @@ pub struct ClaimedBackupStatus {
     pub releasable_at: Option<u64>,
     /// Whether the claim can open it.
     pub status: ReleaseStatus,
-    /// The unlock method of the claimed path; `quorum` needs no input. `None` if the backup lacks that path.
+    /// The unlock method of the claimed path; `name` and `quorum` need no input. `None` if the backup lacks that
+    /// path.
     pub unlock: Option<Unlock>,
 }
 

@@ -22,7 +22,7 @@ import { parseStored } from './parse-stored.js';
 import { secretField } from './secret-field.js';
 
 /** Version of the stored format. A reader refuses a higher one, so it never overwrites what it does not understand. */
-const STATE_VERSION = 6;
+const STATE_VERSION = 7;
 
 const federationState = z.strictObject({
   federationId: federationIdField,

@@ -212,7 +212,7 @@ function compareMemorable(reason: UnknownReason | null): Difference[] {
 async function rehearseRenewal(context: ClientContext, { old, request }: Renewal): Promise<SigningKey | UnknownReason> {
   const { backupId, federationId, memorable, isNewMemorable } = request;
   if (old.paths.recovery === undefined) return 'heirs-only';
-  if (memorable === null || isNewMemorable === true) return 'other-memorable';
+  if (typeof memorable !== 'string' || isNewMemorable === true) return 'other-memorable';
   try {
     const keys: SigningKey[] = [];
     const rehearsal = { backupId, federationId, memorable, mayBeDeleted: true, isForSaving: true } as const;

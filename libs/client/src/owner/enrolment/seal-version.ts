@@ -53,6 +53,7 @@ import { toLabel } from '../secret-label.js';
 import { isSameBackup } from '../same-backup.js';
 import { boundToCommit } from './needs-commit.js';
 import { prepareForHeirs } from './policy-for-heirs.js';
+import { recoveryLockOf } from './recovery-lock.js';
 import { highestPolicyNumber, withStagedPolicies } from './staged-policies.js';
 
 const SALT_BYTES = 16;
@@ -63,8 +64,13 @@ export interface VersionToEnrol {
   readonly identity: IdentityInput | LookupId;
   /** Stores the name in the device state, to tell whose item this is. By default, only if the device has the backup's name. */
   readonly remembersName?: boolean | undefined;
-  /** The memorable information as typed; null for a will, which only heirs can open. */
-  readonly memorable: string | null;
+  /** The memorable information as typed; null for a will, which only heirs can open. Required unless `lock` is given. */
+  readonly memorable?: string | null | undefined;
+  /**
+   * Locks the backup by the owner's name instead of memorable information. She has nothing to remember, but t dishonest or
+   * deceived guardians can open it. It needs `identity` as written, and takes no phrase for heirs.
+   */
+  readonly lock?: 'name' | undefined;
   readonly secrets: readonly SecretToEnrol[];
   /** Vault share conflicts that the owner has accepted. */
   readonly despite?: readonly VaultShareConflict[] | undefined;
@@ -155,8 +161,8 @@ export async function sealVersion(
   const owner = ownerOf(context, state, federation, numbers);
   const origin = numbers.origin ?? newOrigin(owner.stored.key, context.rng);
   const backupId = backupIdOf(origin);
-  const paths = pathsOf(version, foldingSalts(context.rng).bytes(SALT_BYTES));
   const now = federationTime(context, federation);
+  const paths = pathsOf(version, foldingSalts(context.rng).bytes(SALT_BYTES), now);
   const signed = [numbers.replacedPolicy ?? [], state.backups.map(({ policy }) => policy)].flat();
   const { inheritance } = paths;
   // Checked before storing: guardians would reject the policy, leaving an enrolment that can only be dropped.
@@ -199,7 +205,9 @@ export async function sealVersion(
     label: version.label ?? version.secrets[0]?.label ?? '',
     manifest: sealed.manifest.text,
     identity:
-      (version.remembersName ?? hasName(state, backupId)) ? storedIdentityOf(state, version.identity) : undefined,
+      version.lock === 'name' || (version.remembersName ?? hasName(state, backupId))
+        ? storedIdentityOf(state, version.identity)
+        : undefined,
     epochPart: sealed.epochPart.text,
     policy: sealed.policy.text,
     policyParcels: [...sealed.policyParcels],
@@ -254,11 +262,11 @@ export async function lookupIdOf(
   return deriveLookupId(normalizeIdentity(identity, now).canonical, decodeBase64url(federationId));
 }
 
-function pathsOf({ memorable, inheritance }: VersionToEnrol, salt: Uint8Array): Partial<Record<Path, PathToSeal>> {
+function pathsOf(version: VersionToEnrol, salt: Uint8Array, now: number): Partial<Record<Path, PathToSeal>> {
+  const { inheritance } = version;
+  const lock = recoveryLockOf(version, now);
   return {
-    ...(memorable === null
-      ? {}
-      : { recovery: { unlock: 'memorable', memorable: normalizeMemorable(memorable), salt } }),
+    ...(lock && { recovery: { unlock: lock.unlock, memorable: normalizeMemorable(lock.words), salt } }),
     ...(inheritance === undefined || inheritance === null ? {} : { inheritance: inheritanceOf(inheritance) }),
   };
 }
@@ -289,8 +297,11 @@ export function policyOf(
   inheritance: InheritancePolicy | undefined,
   number: number,
 ): PolicyToSign {
-  const { memorable, policy = {} } = version;
-  const paths = { ...(memorable === null ? {} : { recovery: policy }), ...(inheritance && { inheritance }) };
+  const { memorable, lock, policy = {} } = version;
+  const paths = {
+    ...(memorable === null && lock === undefined ? {} : { recovery: policy }),
+    ...(inheritance && { inheritance }),
+  };
   return { number, paths, plan: planOf(version) };
 }
 

@@ -17,7 +17,7 @@ import { storedIdentityOf } from './stored-identity.js';
 
 interface NewVersion {
   readonly identity: Parameters<typeof storedIdentityOf>[1];
-  readonly memorable: string | null;
+  readonly memorable?: string | null | undefined;
   readonly isNewMemorable?: boolean | undefined;
   readonly inheritance?: { readonly phrase: string | SecretBytes | null } | null | undefined;
 }
@@ -41,7 +41,7 @@ export async function lineageOf(
   const others = state.backups.filter(
     (item) => item !== known && item.endsAt === undefined && mayHaveSameOwner(item, names, context.clock.now()),
   );
-  const memorable = version.memorable === null ? 0 : memorableNumber(version, { known, others });
+  const memorable = typeof version.memorable !== 'string' ? 0 : memorableNumber(version, { known, others });
   const given = version.inheritance?.phrase ?? null;
   const ofPhrase = given === null ? {} : await phraseLineage(context, state, given, { known, others });
   return memorable === 0 ? ofPhrase : { ...ofPhrase, changeNumbers: { ...ofPhrase.changeNumbers, memorable } };

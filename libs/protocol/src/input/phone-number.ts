@@ -1,0 +1,49 @@
+/** Reads phone numbers as people type them. It has its own entry point, because the world's numbering plans are large. */
+import {
+  findPhoneNumbersInText,
+  isSupportedCountry,
+  parsePhoneNumberFromString,
+  type PhoneNumber,
+} from 'libphonenumber-js/min';
+import { toAsciiDigits } from './digits.js';
+
+/** Phones put direction marks around a copied number. */
+const plain = (text: string): string => toAsciiDigits(text).replace(/\p{Cf}/gu, '');
+
+const defaultsOf = (country: string | null) =>
+  country !== null && isSupportedCountry(country) ? { defaultCountry: country } : {};
+
+function parse(text: string, country: string | null): PhoneNumber | null {
+  const number = parsePhoneNumberFromString(plain(text).trim(), { ...defaultsOf(country), extract: false });
+  return number?.isValid() === true ? number : null;
+}
+
+/**
+ * @param country - ISO 3166-1 alpha-2, for a number without its country code
+ * @returns the number as `+254712345678`; null unless the whole text is one valid number
+ */
+export function parsePhoneNumber(text: string, country: string | null = null): string | null {
+  return parse(text, country)?.number ?? null;
+}
+
+/** The numbers in free text such as `+41 44 555 01 01, anna@example.org`, each once, as {@link parsePhoneNumber} gives them. */
+export function findPhoneNumbers(text: string, country: string | null = null): string[] {
+  return [...new Set(findPhoneNumbersInText(plain(text), defaultsOf(country)).map(({ number }) => number.number))];
+}
+
+/** The country of the first number with a country code in any of the texts, such as the guardians' contact details. */
+export function findPhoneCountry(texts: readonly string[]): string | null {
+  const numbers = texts.flatMap((text) => findPhoneNumbersInText(plain(text)));
+  return numbers.find(({ number }) => number.country !== undefined)?.number.country ?? null;
+}
+
+/** Whether someone has stated a known number, with its country code or as it is dialled in its own country. */
+export function isSameNumber(stated: string, known: string): boolean {
+  const number = parse(known, null);
+  return number !== null && parsePhoneNumber(stated, number.country ?? null) === number.number;
+}
+
+/** Groups a number's digits for reading, as in `+254 712 345678`. Any other text is returned unchanged. */
+export function formatPhoneNumber(number: string): string {
+  return parse(number, null)?.formatInternational() ?? number;
+}
