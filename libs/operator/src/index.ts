@@ -27,6 +27,7 @@ export * from './api/instances.js';
 export * from './api/invites.js';
 export * from './api/log.js';
 export * from './api/mail.js';
+export * from './api/member-list.js';
 export * from './api/operator-notifications.js';
 export * from './api/operators.js';
 export * from './api/outlook.js';

@@ -21,6 +21,7 @@ import { identityView, nameView } from './case-names.js';
 import { contestingAct, objectionView } from './case-objections.js';
 import { caseKey, formerKey, keyQuestion, otherOverride } from './case-overrides.js';
 import { caseWill } from './case-will.js';
+import { similarMember } from './member-list.js';
 
 const status = z.enum(CLAIM_STATUSES);
 
@@ -198,6 +199,8 @@ export const caseView = caseSummary.extend({
   wills: z.array(caseWill).optional(),
   /** Live recoveries under other spellings of the name, on which this guardian has not voted. Anyone can have opened them. */
   otherSpellings: z.array(z.object({ claimId: idText, words: z.array(z.string()), identity: identityView })),
+  /** This guardian's members whom a live claim that finds no backup may mean. Absent if there are none, and for viewers. */
+  similarMembers: z.array(similarMember).optional(),
   /** Earlier claims on this identity. */
   earlierClaims: z.array(otherClaim),
   /** Other claims on this person that were vetoed, paused, held or rejected, however they ended. */

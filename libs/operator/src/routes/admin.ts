@@ -4,6 +4,7 @@ import { ADMIN_CASES_API } from './admin-cases.js';
 import { ADMIN_COPY_EVIDENCE_API } from './admin-copy-evidence.js';
 import { ADMIN_ERASURES_API } from './admin-erasures.js';
 import { ADMIN_FEDERATION_API } from './admin-federation.js';
+import { ADMIN_MEMBER_LIST_API } from './admin-member-list.js';
 import { ADMIN_NODE_API } from './admin-node.js';
 import { ADMIN_NOTIFICATIONS_API } from './admin-notifications.js';
 import { ADMIN_OPERATORS_API } from './admin-operators.js';
@@ -17,6 +18,7 @@ export type AdminApi = typeof ADMIN_SETUP_API &
   typeof ADMIN_NODE_API &
   typeof ADMIN_AFTER_RESTORE_API &
   typeof ADMIN_FEDERATION_API &
+  typeof ADMIN_MEMBER_LIST_API &
   typeof ADMIN_RESHARES_API &
   typeof ADMIN_CASES_API &
   typeof ADMIN_ERASURES_API &
@@ -30,6 +32,7 @@ export const ADMIN_API: AdminApi = {
   ...ADMIN_NODE_API,
   ...ADMIN_AFTER_RESTORE_API,
   ...ADMIN_FEDERATION_API,
+  ...ADMIN_MEMBER_LIST_API,
   ...ADMIN_RESHARES_API,
   ...ADMIN_CASES_API,
   ...ADMIN_ERASURES_API,
