@@ -42,7 +42,7 @@ export const STATEMENTS: Record<string, Readonly<Record<string, Coverage>>> = {
   ),
   ...alike(['health', 'rehearsal-ticket', 'rehearsal-evaluation'], 'guardians', READ_ONLY),
   ...alike(['ticket', 'evaluation', 'release'], 'guardians', WITH_RELEASE),
-  ...alike(['admission', 'match', 'certified', 'will-match'], 'guardians', EVERY_ENDING),
+  ...alike(['admission', 'match', 'certified', 'will-match', 'backup-match'], 'guardians', EVERY_ENDING),
   ...alike(['pause', 'hold'], 'guardians', ONLY_DELAYS),
   ...alike(
     ['name-confirmation', 'death-confirmation'],
