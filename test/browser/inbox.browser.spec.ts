@@ -154,7 +154,7 @@ describe('when an operator works on a case', () => {
     await page.getByLabel('Video link').fill('http://meet.example/room');
     await expectText('Enter a full link that starts with https:// and has no user name or password.');
     await page.getByLabel('Video link').fill('https://call_room.example/a');
-    await page.getByLabel('Note for the claimant').fill('Have your passport ready');
+    await page.getByLabel('Where to come, and what to bring').fill('Have your passport ready');
     const file = await textOfDownload(page, 'Save calendar file');
     expect(file).toMatch(/^BEGIN:VCALENDAR\r\n/);
     expect(file).toContain(`(${claims.at(-1)?.slice(0, 8) ?? '?'})`);

@@ -17,6 +17,7 @@ export * from './api/copy-evidence.js';
 export * from './api/death-notices.js';
 export * from './api/allowances.js';
 export * from './api/erasures.js';
+export * from './api/owner-calls.js';
 export * from './api/federation-tasks.js';
 export * from './api/federation.js';
 export * from './api/first-run.js';

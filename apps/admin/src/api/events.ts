@@ -5,8 +5,8 @@ import { useEffect, useState } from 'react';
 /** Query keys to invalidate for each kind of event. */
 const REFETCH: Readonly<Record<AdminEvent['kind'], readonly string[]>> = {
   // Open cases too: a change without a statement, such as new evidence, names no case.
-  cases: ['cases', 'case', 'estateRecord'],
-  case: ['case', 'cases', 'estateRecord'],
+  cases: ['cases', 'case', 'estateRecord', 'ownerCalls'],
+  case: ['case', 'cases', 'estateRecord', 'ownerCalls'],
   federation: [
     'federation',
     'proposals',

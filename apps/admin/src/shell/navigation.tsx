@@ -6,6 +6,7 @@ import { Link, NavLink } from 'react-router';
 import { useAdminQuery, useConditions, useFederation } from '../api/queries.js';
 import { useCaseNotices } from '../modules/cases/case-notices.js';
 import { CASES_EVERY_MS } from '../modules/cases/use-cases.js';
+import { useOwnerCalls } from '../modules/cases/use-owner-calls.js';
 import { hasLeft, isOutOfService } from '../modules/federation/find-self.js';
 import { listProblems } from '../modules/monitoring/problems.js';
 import { copyStateOf } from '../modules/share-files/copies/copy-state.js';
@@ -79,10 +80,11 @@ export function Navigation(props: { readonly isOpen: boolean; readonly role: Ope
     isWanted: isSealed,
   }).data;
   useCaseNotices(todo);
+  const calls = useOwnerCalls().data?.calls;
   const { federation, founding } = useAttention(props.role);
   const erasures = useErasureCounts(props.role);
   const waiting: Readonly<Record<string, number>> = {
-    '/cases': todo?.groups.todo ?? 0,
+    '/cases': (todo?.groups.todo ?? 0) + (calls?.length ?? 0),
     '/conditions': useProblemCount(),
     '/erasures': erasures.waiting,
     '/federation': federation,

@@ -10,6 +10,8 @@ interface ReachLinksProps {
   readonly isWrittenOnly?: boolean;
 }
 
+export const smsLink = (number: string, text: string): string => `sms:${number}?body=${encodeURIComponent(text)}`;
+
 /**
  * Opens the guardian's own phone app, SMS app or WhatsApp with a prepared message. WhatsApp's `wa.me` links would send the
  * message to its web server, so its app is opened directly.
@@ -19,7 +21,7 @@ export function ReachLinks({ number, text, isWrittenOnly = false }: ReachLinksPr
   const message = encodeURIComponent(text);
   const links = [
     ...(isWrittenOnly ? [] : [{ way: t('reach.call'), href: `tel:${number}` }]),
-    { way: t('reach.sms'), href: `sms:${number}?body=${message}` },
+    { way: t('reach.sms'), href: smsLink(number, text) },
     ...(number.startsWith('+')
       ? [{ way: t('reach.whatsApp'), href: `whatsapp://send?phone=${number.slice(1)}&text=${message}` }]
       : []),

@@ -1,10 +1,26 @@
-/** Admin routes for mail, ntfy and the webhook. */
-import { ADMIN, type RouteTable, VIEWER } from '@wardkeep/protocol/internal';
+/** Admin routes for mail, ntfy, the webhook, and the warnings that operators send by hand. */
+import { ADMIN, CASE_OFFICER, digestField, type RouteTable, VIEWER } from '@wardkeep/protocol/internal';
 import { mailRequest, mailResponse, mailTestRequest, mailTestResponse } from '../api/mail.js';
 import { ntfyRequest, ntfyResponse, ownLanguageRequest } from '../api/operator-notifications.js';
+import { ownerCallsResponse } from '../api/owner-calls.js';
 import { webhookRequest, webhookResponse, webhookSetResponse } from '../api/webhook.js';
 
 export const ADMIN_NOTIFICATIONS_API = {
+  ownerCalls: {
+    method: 'GET',
+    path: '/admin/v1/owner-calls',
+    summary: 'List the owners to warn by phone, with a message for each number',
+    access: CASE_OFFICER,
+    response: ownerCallsResponse,
+  },
+  finishOwnerCall: {
+    method: 'POST',
+    path: '/admin/v1/owner-calls/:id/done',
+    summary: 'Record that an owner was warned by phone',
+    access: CASE_OFFICER,
+    params: { id: digestField },
+    response: ownerCallsResponse,
+  },
   mail: {
     method: 'GET',
     path: '/admin/v1/mail',

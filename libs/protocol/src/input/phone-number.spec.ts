@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import {
+  findNumbersToDial,
   findPhoneCountry,
   findPhoneNumbers,
   formatPhoneNumber,
@@ -35,6 +36,14 @@ describe('phone numbers', () => {
     const text = 'evenings +254 712 345678 (0712345678), sister 0722 000111, grace@example.org';
     expect(findPhoneNumbers(text, 'KE')).toEqual([NUMBER, '+254722000111']);
     expect(findPhoneNumbers(text)).toEqual([NUMBER]);
+  });
+
+  it.each([
+    ['+254 712 345678, grace@example.org', [NUMBER]],
+    ['evenings: 0712 345-678 or (0722) 000111', ['0712345678', '0722000111']],
+    ['grace19740812@example.org, house 12', []],
+  ])('finds what to dial in “%s”', (text, numbers) => {
+    expect(findNumbersToDial(text)).toEqual(numbers);
   });
 
   it('takes a country from the first number that names one', () => {

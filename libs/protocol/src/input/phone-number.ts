@@ -31,6 +31,20 @@ export function findPhoneNumbers(text: string, country: string | null = null): s
   return [...new Set(findPhoneNumbersInText(plain(text), defaultsOf(country)).map(({ number }) => number.number))];
 }
 
+/**
+ * The numbers at which to reach the writer of a contact text. If none has a country code, they are given as their digits,
+ * which a phone in her own country can dial.
+ */
+export function findNumbersToDial(text: string): string[] {
+  const whole = findPhoneNumbers(text);
+  if (whole.length > 0) return whole;
+  const runs =
+    plain(text)
+      .replace(/\S*@\S*/g, ' ')
+      .match(/\+?\d[\d ().-]{5,22}\d/g) ?? [];
+  return [...new Set(runs.map((run) => run.replace(/[^+\d]/g, '')))].filter(({ length }) => length >= 7);
+}
+
 /** The country of the first number with a country code in any of the texts, such as the guardians' contact details. */
 export function findPhoneCountry(texts: readonly string[]): string | null {
   const numbers = texts.flatMap((text) => findPhoneNumbersInText(plain(text)));

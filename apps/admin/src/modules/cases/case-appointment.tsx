@@ -1,27 +1,39 @@
-import { Alert, Button, Stack, Textarea, TextInput } from '@mantine/core';
+import { Alert, Button, Stack, Text, Textarea, TextInput } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
 import type { CaseView } from '@wardkeep/operator';
-import { Form, Icon, SectionCard, useSaving } from '@wardkeep/ui';
+import { findNumbersToDial, formatPhoneNumber } from '@wardkeep/protocol/internal/phone-number';
+import { Form, Icon, SectionCard, useFormat, useSaving } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useCard } from '../../api/queries.js';
+import { ReachLinks } from '../../shell/reach-links.js';
 import { findVideoLink, referenceOf } from './appointment.js';
 
 const NOTE_CHARACTERS = 1000;
 
-/** Saves an appointment as a calendar file, which the operator sends to the claimant. */
+/** The numbers that the claimant, and the heirs who have joined her, gave with the claim. */
+function numbersIn({ identity, heirs }: CaseView): { number: string; name: string }[] {
+  const people = heirs === null ? [identity] : [heirs.claimant, ...heirs.joins.map((join) => join.identity)];
+  return people.flatMap((person) =>
+    findNumbersToDial(person?.contact ?? '').map((number) => ({ number, name: person?.givenNames ?? '' })),
+  );
+}
+
+/** Tells the claimant where and when to come: from the operator's own phone, or as a calendar file. */
 export function CaseAppointment({ caseView }: { readonly caseView: CaseView }): React.JSX.Element {
   const { t } = useTranslation();
   const saving = useSaving();
   const [when, setWhen] = useState('');
   const [typed, setTyped] = useState('');
   const [note, setNote] = useState('');
+  const format = useFormat();
   const guardian = useCard().data?.name ?? '';
   const { claimId } = caseView;
   const link = findVideoLink(typed);
   const isLinkWrong = typed.trim() !== '' && link === null;
   // A `datetime-local` value is in the browser's time zone.
   const startsAt = new Date(when).getTime();
+  const isWhole = !Number.isNaN(startsAt) && !isLinkWrong;
   const [isTried, setTried] = useState(false);
   const save = useMutation({
     mutationFn: async () => {
@@ -33,8 +45,12 @@ export function CaseAppointment({ caseView }: { readonly caseView: CaseView }): 
   });
   const submit = (): void => {
     setTried(true);
-    if (!Number.isNaN(startsAt) && !isLinkWrong) save.mutate();
+    if (isWhole) save.mutate();
   };
+  const invitation = isWhole
+    ? t('appointment.message', { guardian, time: format.time(startsAt), reference: referenceOf(claimId) })
+    : t('appointment.messageUndated', { guardian, reference: referenceOf(claimId) });
+  const message = [invitation, note.trim(), link].filter(Boolean).join(' ');
   return (
     <SectionCard title={t('appointment.title')} text={t('appointment.text')}>
       <Form noValidate onSubmit={submit}>
@@ -63,6 +79,14 @@ export function CaseAppointment({ caseView }: { readonly caseView: CaseView }): 
             value={note}
             onChange={(event) => setNote(event.currentTarget.value)}
           />
+          {numbersIn(caseView).map(({ number, name }) => (
+            <Stack key={number + name} gap={4}>
+              <Text size="sm" translate="no">
+                {name} · {formatPhoneNumber(number)}
+              </Text>
+              <ReachLinks number={number} text={message} />
+            </Stack>
+          ))}
           {save.isError ? (
             <Alert color="red" role="alert" icon={<Icon name="warning" />}>
               {t('appointment.failed')}

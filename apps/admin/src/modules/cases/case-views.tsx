@@ -5,6 +5,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { PrintButton } from '../../shell/print-button.js';
+import { OwnerCalls } from './owner-calls.js';
 import { CaseAppointment } from './case-appointment.js';
 import { CaseBackups } from './case-backups.js';
 import { CaseDesk } from './case-desk.js';
@@ -58,6 +59,7 @@ export function CaseOverview({ caseView, mayAct }: Props): React.JSX.Element {
         <PracticeNotice caseView={caseView} />
         <TaskNotice caseView={caseView} mayAct={mayAct} />
         <OwnVote caseView={caseView} />
+        <OwnerCalls claimId={caseView.claimId} />
         {until === null ? (
           <CaseMeaning caseView={caseView} />
         ) : (

@@ -10,6 +10,7 @@ import { Loading } from '../../shell/loading.js';
 import { isOutOfService } from '../federation/find-self.js';
 import { arrangeCases, type ColumnName, COLUMNS, NEWEST_FIRST, type Sorting } from './arrange-cases.js';
 import { NoticesButton } from './case-notices.js';
+import { OwnerCalls } from './owner-calls.js';
 import { StatusBadges } from './status-badge.js';
 import { countOf, type FilterName, FILTERS, useCases } from './use-cases.js';
 import { caseName } from './readable-name.js';
@@ -177,6 +178,7 @@ export default function InboxPage(): React.JSX.Element {
         </Group>
       }
     >
+      <OwnerCalls />
       <Chip.Group value={filter} onChange={(value) => setSearch({ show: value }, { replace: true })}>
         <Group gap="xs" role="radiogroup" aria-label={t('inbox.filter')}>
           {(Object.keys(FILTERS) as FilterName[]).map((name) => (

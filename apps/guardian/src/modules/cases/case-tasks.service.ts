@@ -82,6 +82,12 @@ export class CaseTasksService {
     return { totals, todo: todo.slice(0, limit).map(({ claim_id: id }) => id) };
   }
 
+  /** The ids of the claims that can still change, and that any guardian has admitted or approved. */
+  async listAdmitted(): Promise<string[]> {
+    const active = await this.counts.listActive(this.db, [], [''], this.clock.now());
+    return active.filter(({ admitted_at: admittedAt }) => admittedAt !== null).map(({ claim_id: id }) => id);
+  }
+
   async listWaiting(): Promise<readonly WaitingTask[]> {
     const membership = await this.federation.find();
     // Guardians have to sign again after a cutoff, so every task after it is a new one.

@@ -106,6 +106,7 @@ export const SHARED_SETTINGS: Readonly<Record<SettingKind, Place>> = Object.free
   'newest-evidence': 'in the file',
   ntfy: 'in the file',
   'operator-languages': 'in the file',
+  'owner-call': 'in the file',
   'password-passkey': 'in the file',
   'pending-claim': 'in the file',
   'pending-history': 'in the file',

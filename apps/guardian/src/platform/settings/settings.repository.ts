@@ -88,6 +88,8 @@ export type SettingName =
   | 'ntfy'
   /** The language of each operator's mail. */
   | 'operator-languages'
+  /** A change of which this guardian has yet to tell the owner by phone, by its statement's id. */
+  | `owner-call/${string}`
   /** Marks a passkey, by its id, that a password was enough to register. */
   | `password-passkey/${string}`
   /** Marks a claim, or a backup, by its id, whose record is still to be fetched. */

@@ -3,6 +3,9 @@ import { AuthModule } from '../../auth/auth.module.js';
 import { BackupsModule } from '../../backups/backups.module.js';
 import { CasesModule } from '../../cases/cases.module.js';
 import { ClaimsModule } from '../../claims/claims.module.js';
+import { ChangeCallsService } from '../calls/change-calls.service.js';
+import { OwnerCallsController } from '../calls/owner-calls.controller.js';
+import { OwnerCallsService } from '../calls/owner-calls.service.js';
 import { NtfySettingsRepository } from '../ntfy/ntfy-settings.repository.js';
 import { NtfyClient } from '../ntfy/ntfy.client.js';
 import { NtfyController } from '../ntfy/ntfy.controller.js';
@@ -41,7 +44,7 @@ import { YearlyOffController } from './yearly/yearly-off.controller.js';
 import { YearlyOffService } from './yearly/yearly-off.service.js';
 import { SmtpClient } from './smtp.client.js';
 
-/** Mail to owners, the people they named, and operators, who can get the same messages through ntfy. */
+/** Mail to owners, the people they named, and operators, who can get the same messages through ntfy, and warn owners by phone. */
 @Module({
   imports: [AuthModule, BackupsModule, CasesModule, ClaimsModule, NotificationQueueModule],
   controllers: [
@@ -50,10 +53,12 @@ import { SmtpClient } from './smtp.client.js';
     GuardianChangeController,
     NtfyController,
     OperatorLanguageController,
+    OwnerCallsController,
     SentMailController,
     YearlyOffController,
   ],
   providers: [
+    ChangeCallsService,
     ClaimantMailService,
     ClaimantTurnService,
     ClaimDeadlinesService,
@@ -77,6 +82,7 @@ import { SmtpClient } from './smtp.client.js';
     SmtpClient,
     AnnouncementMailService,
     HomeMailService,
+    OwnerCallsService,
     OwnerChangeScanService,
     OwnerChangeService,
     MailContextService,

@@ -39,6 +39,7 @@ const PAGES = Object.freeze({
   joining: '/',
   erasure: '/erasures',
   allowance: '/erasures',
+  'tell-owner': '/cases',
   health: '/conditions',
 });
 export type OperatorMailReason = keyof typeof PAGES;

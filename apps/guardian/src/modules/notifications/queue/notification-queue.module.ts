@@ -21,6 +21,7 @@ import { WindingDownNotificationService } from './winding-down-notification.serv
 
 const EXPORTED = [
   CatchUpService,
+  ClaimTopicService,
   ClaimantQueueService,
   DeliveryResultService,
   GuardianChangeRepository,
@@ -42,7 +43,6 @@ const EXPORTED = [
   providers: [
     ...EXPORTED,
     AfterRestoreNotificationService,
-    ClaimTopicService,
     WindingDownNotificationService,
     { provide: ClaimNotifier, useExisting: NotificationQueueService },
     { provide: DeathNotifier, useExisting: NotificationQueueService },

@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { encodeBase64url, utf8 } from '@wardkeep/crypto/internal';
 import {
   addSeconds,
+  EMPTY_PLAN,
   isReached,
   LIMITS,
   replacesFrom,
@@ -12,6 +13,7 @@ import {
   type Plan,
   type ClaimedVersion,
 } from '@wardkeep/protocol/internal';
+import { findNumbersToDial } from '@wardkeep/protocol/internal/phone-number';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
@@ -47,6 +49,15 @@ type PlannedVersion = Pick<ClaimedVersion, 'manifestId' | 'policies' | 'record' 
   readonly isCurrent?: boolean;
 };
 
+/** With `until`, plans that arrived after that time are left out. */
+type Asked = Pick<ClaimRow, 'kind' | 'opened_at'> & { readonly until?: number };
+
+export interface OwnerNumber {
+  readonly number: string;
+  /** ISO 639-1. */
+  readonly language: string;
+}
+
 interface Address {
   readonly mail: string;
   /** ISO 639-1. */
@@ -66,50 +77,66 @@ export class RecipientsService {
     private readonly plans: PlanService,
   ) {}
 
-  /**
-   * Lists everyone with an address in these backups' plans, recently replaced ones included and void ones not, for `asked`.
-   * Closed versions stay for years, so after 30 days a replaced one names nobody, and a deleted one only its owner.
-   *
-   * @param asked - With `until`, plans that arrived after that time are left out.
-   */
+  /** Lists everyone with an address in the plans that count for `asked`. */
   async list(
-    asked: Pick<ClaimRow, 'kind' | 'opened_at'> & { readonly until?: number },
+    asked: Asked,
     rows: readonly BackupRow[],
     derived: readonly PlannedVersion[] = [],
   ): Promise<readonly Recipient[]> {
+    const found = new Map<string, Recipient>();
+    for (const { policyId, backupId, isCurrent, isForOwnerOnly } of await this.listPlans(asked, rows, derived)) {
+      const plan = await this.plans.find(policyId);
+      for (const { place, mail } of peopleIn(policyId, plan)) {
+        if (isForOwnerOnly && place.role !== 'owner') continue;
+        const recipient = this.recipientOf(place.role, mail);
+        const before = found.get(recipient) ?? { place, recipient, backupIds: [], executors: [], isCurrent: false };
+        const digest = place.role === 'executors' ? plan?.executors[place.at]?.digest : undefined;
+        const executors = before.executors.concat(digest === undefined ? [] : { backupId, digest });
+        const backupIds = [...new Set([...before.backupIds, backupId])];
+        found.set(recipient, { ...before, executors, backupIds, isCurrent: before.isCurrent || isCurrent });
+      }
+    }
+    return [...found.values()];
+  }
+
+  /**
+   * Lists these backups' plans, each backup's newest first: recently replaced ones included, and void ones not. Closed
+   * versions stay for years, so after 30 days a replaced one names nobody, and a deleted one only its owner.
+   */
+  async listPlans(asked: Asked, rows: readonly BackupRow[], derived: readonly PlannedVersion[] = []) {
     const missing = rows.filter((row) => derived.every(({ manifestId }) => manifestId !== row.manifest_id));
     const items = await this.owners.derive(this.db, missing, asked.kind);
     const versions: PlannedVersion[] = [
       ...derived,
       ...[...items.values()].flatMap(({ record, versions: all }) => all.map((each) => ({ ...each, record }))),
     ];
-    const found = new Map<string, Recipient>();
     const isLongAgo = (at: number | null) =>
       isReached(addSeconds(at, LIMITS.looserInheritanceSeconds), asked.opened_at);
-    for (const row of rows) {
-      const { backup_id: backupId } = row;
+    return rows.flatMap((row) => {
       const version = versions.find((each) => each.manifestId === row.manifest_id);
-      if (version === undefined) continue;
+      if (version === undefined) return [];
       const { record, policies, deletedAt, isCurrent: isInForce = true } = version;
-      if (!isInForce && isLongAgo(row.delete_at)) continue;
+      if (!isInForce && isLongAgo(row.delete_at)) return [];
       const known = notifyingPolicies(record, policies, this.clock.now()).filter(
         (policy) => asked.until === undefined || isReached(replacesFrom(policy), asked.until),
       );
       const applying = policiesForHeirs(known, asked.opened_at);
       const current = isInForce ? [applying.at(-1)?.id, trustedPolicies(applying).at(-1)?.id] : [];
-      for (const { id, isForOwnerOnly } of applying.toReversed()) {
-        const plan = await this.plans.find(id);
-        for (const { place, mail } of peopleIn(id, plan)) {
-          if ((isForOwnerOnly === true || isLongAgo(deletedAt)) && place.role !== 'owner') continue;
-          const recipient = this.recipientOf(place.role, mail);
-          const before = found.get(recipient) ?? { place, recipient, backupIds: [], executors: [], isCurrent: false };
-          const digest = place.role === 'executors' ? plan?.executors[place.at]?.digest : undefined;
-          const executors = before.executors.concat(digest === undefined ? [] : { backupId, digest });
-          const backupIds = [...new Set([...before.backupIds, backupId])];
-          const isCurrent = before.isCurrent || current.includes(id);
-          found.set(recipient, { ...before, executors, backupIds, isCurrent });
-        }
-      }
+      return applying.toReversed().map(({ id, isForOwnerOnly }) => ({
+        policyId: id,
+        backupId: row.backup_id,
+        isCurrent: current.includes(id),
+        isForOwnerOnly: isForOwnerOnly === true || isLongAgo(deletedAt),
+      }));
+    });
+  }
+
+  /** The owners' phone numbers in these policies' plans, each once, with the language of the first plan that has it. */
+  async findOwnerNumbers(policyIds: readonly string[]): Promise<OwnerNumber[]> {
+    const found = new Map<string, OwnerNumber>();
+    for (const policyId of new Set(policyIds)) {
+      const { contact, language } = ((await this.plans.find(policyId)) ?? EMPTY_PLAN).owner;
+      for (const number of findNumbersToDial(contact)) if (!found.has(number)) found.set(number, { number, language });
     }
     return [...found.values()];
   }

@@ -13,6 +13,7 @@ export const NODE_TASKS = [
   'joining',
   'erasure',
   'allowance',
+  'tell-owner',
   'health',
 ] as const;
 export type NodeTaskKind = (typeof NODE_TASKS)[number];

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { fromUtf8, utf8 } from '@wardkeep/crypto/internal';
+import { CALLED_CHANGES } from '@wardkeep/operator';
 import {
   findReplacedPolicy,
   isAnnouncedLoosening,
@@ -10,17 +11,27 @@ import { z } from 'zod';
 import { Clock } from '../../../../platform/clock/clock.js';
 import { Database, type Tx } from '../../../../platform/database/index.js';
 import { type Delivery, OutboxService } from '../../../../platform/outbox/outbox.service.js';
-import { BackupRepository } from '../../../backups/storage/backup.repository.js';
+import { BackupRepository, type BackupRow } from '../../../backups/storage/backup.repository.js';
 import { ownerActOf } from '../../../backups/storage/item-records.js';
 import { OwnerRecordService } from '../../../claims/status/owner-record.service.js';
 import { FederationService } from '../../../membership/federation.service.js';
 import { AgreedClockService } from '../../../peers/agreed-clock.service.js';
 import { StatementRepository, type StatementRow } from '../../../statements/statement.repository.js';
+import { type ChangeCall, ChangeCallsService } from '../../calls/change-calls.service.js';
 import { NOTIFICATION_LIFETIME_MS } from '../../queue/payloads.js';
 import { RecipientsService } from '../../queue/recipients.service.js';
 import { wasCopiedAfter } from '../../queue/topic.js';
 import type { OwnerChange } from '../owner-templates.js';
 import { type Announcement, AnnouncementMailService } from './announcement-mail.service.js';
+
+/** What one statement did to one item. */
+interface Change extends Pick<ChangeCall, 'statementId' | 'ownerKey' | 'at'> {
+  readonly rows: readonly BackupRow[];
+  readonly changes: readonly OwnerChange[];
+  /** The recipient whose address the statement removes, if any. */
+  readonly dropped?: string | null;
+  readonly isRenumbered?: boolean;
+}
 
 /** Works out what an owner key's statements have changed, and who must hear of it (promise 6). */
 @Injectable()
@@ -35,6 +46,7 @@ export class OwnerChangeService {
     private readonly owners: OwnerRecordService,
     private readonly people: RecipientsService,
     private readonly mail: AnnouncementMailService,
+    private readonly calls: ChangeCallsService,
     agreedClock: AgreedClockService,
   ) {
     agreedClock.register('owner-changes', (delivery) => this.#announce(delivery));
@@ -48,20 +60,49 @@ export class OwnerChangeService {
 
   async #announce({ payload }: Delivery): Promise<void> {
     const ids = z.array(z.string()).parse(JSON.parse(fromUtf8(payload)));
-    const found: Announcement[] = [];
-    for (const statement of await this.statements.list(this.database, { id: ids }))
-      found.push(...(await this.#list(statement)));
-    if (found.length > 0) await this.database.write((tx) => this.mail.queue(tx, found));
+    const mails: Announcement[] = [];
+    const calls: ChangeCall[] = [];
+    for (const statement of await this.statements.list(this.database, { id: ids })) {
+      const change = await this.#find(statement);
+      if (change === null) continue;
+      mails.push(...(await this.#mailsAbout(change)));
+      calls.push(...(await this.#callsAbout(change)));
+    }
+    if (mails.length + calls.length === 0) return;
+    await this.database.write(async (tx) => {
+      await this.mail.queue(tx, mails);
+      for (const call of calls) await this.calls.queue(tx, call);
+    });
+  }
+
+  async #find(statement: StatementRow): Promise<Change | null> {
+    const { backupId, notBefore: at } = ownerActOf(statement);
+    const rows = (await this.backups.listLive(this.database, backupId)).filter(({ status }) => status === 'committed');
+    if (rows.every((row) => wasCopiedAfter(row, at))) return null;
+    const item = (await this.owners.derive(this.database, rows, 'recovery')).get(backupId);
+    if (item === undefined) return null;
+    return {
+      statementId: statement.id,
+      ownerKey: item.record.ownerKey,
+      at,
+      rows,
+      ...(await this.#changesBy(statement, item)),
+    };
+  }
+
+  /** A wallet replaces its backup by itself, so a mere replacement asks no guardian for a call. */
+  async #callsAbout({ statementId, ownerKey, at, rows, changes: all, isRenumbered }: Change): Promise<ChangeCall[]> {
+    const changes = CALLED_CHANGES.filter((each) => (each === 'renumbered' ? isRenumbered : all.includes(each)));
+    if (changes.length === 0) return [];
+    const policyIds = (await this.people.listPlans({ kind: 'recovery', opened_at: at }, rows)).map(
+      ({ policyId }) => policyId,
+    );
+    const hasNumber = (await this.people.findOwnerNumbers(policyIds)).length > 0;
+    return hasNumber ? [{ statementId, ownerKey, changes, at, policyIds }] : [];
   }
 
   /** Uses the addresses of the 30 days before the statement, because a thief would change the address first. */
-  async #list(statement: StatementRow): Promise<Announcement[]> {
-    const { backupId, notBefore: at } = ownerActOf(statement);
-    const rows = (await this.backups.listLive(this.database, backupId)).filter(({ status }) => status === 'committed');
-    if (rows.every((row) => wasCopiedAfter(row, at))) return [];
-    const item = (await this.owners.derive(this.database, rows, 'recovery')).get(backupId);
-    if (item === undefined) return [];
-    const { changes, dropped } = await this.#changesBy(statement, item);
+  async #mailsAbout({ at, rows, changes, dropped }: Change): Promise<Announcement[]> {
     const people = await this.people.list({ kind: 'recovery', opened_at: at }, rows);
     return people
       .filter(({ place }) => place.role === 'owner')
@@ -72,11 +113,10 @@ export class OwnerChangeService {
       );
   }
 
-  /** @returns The changes, and the recipient whose address the statement removes, if any. */
   async #changesBy(
     statement: StatementRow,
     { record, versions }: ItemState,
-  ): Promise<{ changes: OwnerChange[]; dropped?: string | null }> {
+  ): Promise<Pick<Change, 'changes' | 'dropped' | 'isRenumbered'>> {
     if (statement.type === 'erasure') return { changes: ['erasing'] };
     if (statement.type === 'deletion')
       return { changes: versions.some(({ deletedAt }) => deletedAt !== null) ? ['deleted'] : [] };
@@ -87,7 +127,16 @@ export class OwnerChangeService {
     if (policy === undefined || earlier === undefined) return { changes };
     if (isAnnouncedLoosening(policy, earlier, await this.federation.current())) changes.push('loosened');
     const [before, after] = [await this.#findOwner(earlier.id), await this.#findOwner(policy.id)];
-    return { changes, dropped: before === after ? null : before };
+    const isRenumbered = (await this.#listNumbers(earlier.id)) !== (await this.#listNumbers(policy.id));
+    return { changes, dropped: before === after ? null : before, isRenumbered };
+  }
+
+  async #listNumbers(policyId: string): Promise<string> {
+    const numbers = await this.people.findOwnerNumbers([policyId]);
+    return numbers
+      .map(({ number }) => number)
+      .sort()
+      .join();
   }
 
   async #findOwner(policyId: string): Promise<string | null> {

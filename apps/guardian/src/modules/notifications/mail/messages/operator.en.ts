@@ -47,6 +47,10 @@ export const operatorEn = {
     subject: 'An owner has run out of storage',
     text: 'The owner cannot renew a backup. An admin can raise the allowance, or meet the owner and erase closed versions.',
   },
+  'tell-owner': {
+    subject: 'An owner needs a warning by phone',
+    text: 'Call her or send the prepared message from your own phone. It may be the only warning that she gets.',
+  },
   health: {
     subject: 'A task on the Health page still waits',
     text: 'It needs an admin of this node. The page says what to do.',

@@ -47,6 +47,10 @@ export const operatorEs: OperatorMessages = {
     subject: 'Un titular se ha quedado sin espacio',
     text: 'El titular no puede renovar una copia. Un administrador puede ampliar su espacio, o reunirse con él y borrar versiones cerradas.',
   },
+  'tell-owner': {
+    subject: 'Hay que avisar a un titular por teléfono',
+    text: 'Llámele o envíe el mensaje preparado desde su propio teléfono. Puede ser el único aviso que reciba.',
+  },
   health: {
     subject: 'Sigue pendiente una tarea en la página Estado',
     text: 'Debe hacerla un administrador de este nodo. La página indica qué hacer.',
