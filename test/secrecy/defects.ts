@@ -54,8 +54,8 @@ export const hpkeSeal =
 
 export const planKeyOf =
   (derive: typeof Protocol.planKeyOf): typeof derive =>
-  (ownerKey, backupId, suite) =>
-    derive(ownerKey, backupId, active.has('old-plan-key-label') ? 'wardkeep-1' : suite);
+  (ownerKey, backupId, suite, lock) =>
+    derive(ownerKey, backupId, active.has('old-plan-key-label') ? 'wardkeep-1' : suite, lock);
 
 /** G1 complains about every other dealer. */
 export const openDealing =

@@ -47,6 +47,7 @@ const SUBJECTS: Readonly<Record<Difference['subject'], string>> = {
 const REASONS: Readonly<Record<UnknownReason, string>> = {
   'not-recorded': 'this device has no record of them',
   'heirs-only': 'without memorable information, only seeds and keys can be compared',
+  'locked-by-name': 'in a backup that is locked by your name, only seeds and keys can be compared',
   'other-memorable': 'that takes the former memorable information',
   'used-up': 'the rehearsals are used up',
   unavailable: 'too few guardians accepted the rehearsal; to learn why, run wardkeep check-up',

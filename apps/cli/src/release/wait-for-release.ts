@@ -41,6 +41,7 @@ export async function waitForRelease(context: ClientContext, claimId: string | u
 
 const FAILURES = {
   waiting: ['NOT_READY', 'every wait is over, but the claim still needs something from guardians or heirs'],
+  unmatched: ['NOT_READY', 'backups exist under this name, but guardians have yet to match one to this claim'],
   unknown: ['STATUS_UNKNOWN', 'too few guardians could say whether the backup opens'],
   locked: ['NO_GUESSES_LEFT', 'the guesses at the backup are used up'],
   stopped: ['NOTHING_OPENS', 'the claim is stopped, and opens nothing'],

@@ -6,7 +6,7 @@ export function routeOf({ kind, id }: Task): string {
   if (kind === 'joined') return `/heirs/joined/${id}`;
   if (kind === 'enrolment' || kind === 'renewal') return `/enrolments/${id}`;
   if (kind === 'review') return `/backups/${id}/review`;
-  if (kind === 'kit') return `/kit/${id}`;
+  if (kind === 'kit' || kind === 'saveKit') return `/kit/${id}`;
   if (kind === 'letters') return '/inheritance/letters';
-  return kind === 'checkUp' || kind === 'change' ? '/backups' : `/claims/${id}`;
+  return kind === 'checkUp' || kind === 'change' || kind === 'moveFunds' ? '/backups' : `/claims/${id}`;
 }

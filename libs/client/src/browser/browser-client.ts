@@ -134,11 +134,11 @@ function pageApi(pending: ReadonlyMap<number, PendingCall>): PageApi {
     progress(id, event) {
       queueMicrotask(() => pending.get(id)?.onProgress?.(event));
     },
-    secrets(id, { value }) {
+    secrets(id, { value }, doubt) {
       const call = pending.get(id);
       if (call === undefined) return;
       const secrets = (call.secrets = decodeValue(value) as readonly BackupSecret[]);
-      queueMicrotask(() => void call.onSecrets?.(secrets));
+      queueMicrotask(() => void call.onSecrets?.(secrets, doubt));
     },
   };
 }

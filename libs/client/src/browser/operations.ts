@@ -65,6 +65,7 @@ export const OPERATIONS = {
   forgetMove: shared(1),
   /** Notes which home her kit or her letters now name. */
   recordPrinting: shared(3),
+  recordKit: shared(1),
   checkIn: shared(2),
   checkInForOwner: shared(2),
   fetchPushKeys: shared(1),
@@ -97,6 +98,7 @@ export const OPERATIONS = {
   changeOwnerContact: shared(1),
   changeContactForOwner: shared(1),
   deleteBackup: exclusive(2),
+  answerDoubt: exclusive(2),
   requestErasure: shared(2),
   resendAct: exclusive(1),
   undoChange: exclusive(1),

@@ -37,7 +37,7 @@ export function serveClient(end: ChannelEnd, { openStore, isModern, transport }:
           ...(transport && { transport }),
           signal: controller.signal,
           onProgress: (event) => void page.progress(id, event),
-          onSecrets: (opened) => void page.secrets(id, toMessage(opened)),
+          onSecrets: (opened, doubt) => void page.secrets(id, toMessage(opened), doubt),
         };
         return toMessage(await perform(context, operation, args));
       } catch (error) {

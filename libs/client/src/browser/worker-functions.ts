@@ -31,7 +31,7 @@ export { checkIn } from '../owner/check-in.js';
 export { checkUp } from '../check-up/check-up.js';
 export { findAppHome } from '../device/find-app-home.js';
 export { forgetMove } from '../check-up/unseen-move.js';
-export { recordPrinting } from '../device/printed-papers.js';
+export { recordKit, recordPrinting } from '../device/printed-papers.js';
 export { confirmMail } from '../owner/confirm-mail.js';
 export { fetchPolicy } from '../owner/fetch-policy.js';
 export { finishEnrolments } from '../owner/finish-enrolments.js';
@@ -49,7 +49,7 @@ export interface WorkerContext extends ClientContext {
   /** Runs work under the lock that exclusive operations take. */
   readonly withLock: <T>(work: () => Promise<T>) => Promise<T>;
   /** Receives recovered secrets before the call ends. */
-  readonly onSecrets: (secrets: Recovered['secrets']) => void;
+  readonly onSecrets: (secrets: Recovered['secrets'], doubt?: Recovered['doubt']) => void;
 }
 
 /** Input to `joinAndEnrol` in the browser. */
@@ -77,6 +77,7 @@ export const sendEvidence = later('sendEvidence');
 export const withdrawClaim = later('withdrawClaim');
 export const sendMailCode = later('sendMailCode');
 export const finishRecovery = later('finishRecovery');
+export const answerDoubt = later('answerDoubt');
 export const deleteBackup = later('deleteBackup');
 export const requestErasure = later('requestErasure');
 export const resendAct = later('resendAct');

@@ -1,14 +1,6 @@
 /** Queries the status of a claim. */
 import { cryptoReady } from '@wardkeep/crypto/internal';
-import {
-  claimedPath,
-  parseEnvelopeOf,
-  verificationWords,
-  type ClaimKind,
-  type FederationSize,
-  type PathHeader,
-  type SeedDoubt,
-} from '@wardkeep/protocol/internal';
+import { verificationWords, type FederationSize, type PathHeader, type SeedDoubt } from '@wardkeep/protocol/internal';
 import { reportedCorrection, federationTime } from '../core/clock-correction.js';
 import { acrossEpochs } from '../core/across-epochs.js';
 import {
@@ -29,6 +21,7 @@ import { confirmClaimActs } from '../owner/acts/send-act.js';
 import { changeClaim, getStoredClaim, loadClaim, type OpenedClaim } from './claim/claim-session.js';
 import { summarizeClaim, type ClaimSummary } from './claim/claim-summary.js';
 import { disputeIn } from './claim/dispute.js';
+import { doubtIn } from './claim/doubt.js';
 import { evidenceReport, type EvidenceReport } from './claim/documents.js';
 import { isFinished, isRecovery } from './claim/erased-secrets.js';
 import { outlookOf, type ClaimOutlook } from './claim/outlook.js';
@@ -43,7 +36,7 @@ import {
   type RestoreItem,
   type RestoreProgress,
 } from './claim/restore-progress.js';
-import { deletionOf, describeVersion, selectBackup, withoutExpired, isOlder } from './claim/select-backup.js';
+import { deletionOf, describeVersion, selectBackup, unlockOf, withoutExpired, isOlder } from './claim/select-backup.js';
 import { sentDetailsOf, type SentDetails } from './claim/sent-details.js';
 import { unreportedVersions } from './claim/unreported-versions.js';
 import { confirmTakeOvers } from './recovery/confirm-take-overs.js';
@@ -54,7 +47,7 @@ import type { ClaimedWill } from './wills/will-status.js';
 /** A backup under the claimed identity. Its date helps the claimant tell their own backup from a planted one. */
 export interface ClaimedBackupStatus extends ClaimableVersion {
   readonly backupId: string;
-  /** True if `recover` picks this backup by default. False for all versions if only the owner can choose. */
+  /** True if `recover` picks this backup by default, given words only if it needs them. False for all versions if only the owner can choose. */
   readonly isMeant: boolean;
   readonly status: VersionStatus;
   /** Set if it is `vetoed` although the owner is not known to have vetoed. */
@@ -87,8 +80,6 @@ export interface ClaimStatusReport extends ClaimSummary {
   readonly backups: readonly ClaimedBackupStatus[];
   /** Whether q guardians list all that they have under the claimed name. Until then, more may appear. */
   readonly isListed: boolean;
-  /** Set if the name has backups without a sentence that too few guardians have matched to this claim. They still can. */
-  readonly hasUnmatched?: true;
   /** What a recovery has restored and what is left. Absent for heirs, and while nothing is listed or restored. */
   readonly items?: readonly RestoreItem[];
   /** The totals of `items` and `wills`. Present whenever `items` is. */
@@ -177,7 +168,6 @@ export function buildStatusReport(
   const ends = [...queried.responses.values()].map((response) => response.delayEndsAt);
   const backups = withoutExpired(queried.backups, summary.heirs);
   const [selected, ...others] = selectBackup(preferOwn(claim.stored, backups), undefined);
-  const { kind } = parseEnvelopeOf(claim.stored.claim, 'claim').body;
   const report = {
     ...summary,
     words: verificationWords(claim.claimId),
@@ -187,7 +177,8 @@ export function buildStatusReport(
       ...describeVersion(backup, backups),
       ...statusOf(backup, size),
       ...deletionOf(backup, size),
-      unlock: unlockOf(kind, backup),
+      ...doubtIn(claim.stored, backup, size),
+      unlock: unlockOf(claim.stored, backup),
       isMeant: backup === selected && others.length === 0,
     })),
     isListed: size.hasApprovalQuorum([...queried.responses].flatMap(([index, each]) => (each.isListed ? index : []))),
@@ -216,12 +207,6 @@ async function finishedReport(context: ClientContext, stored: StoredClaim): Prom
     heirs: null,
     evidence: { documents: [], admittedBy: [], canSend: false },
   };
-}
-
-function unlockOf(kind: ClaimKind, { manifest }: AgreedBackup): ClaimedBackupStatus['unlock'] {
-  const { paths } = manifest.body.header;
-  const path = claimedPath(kind, paths);
-  return path === null ? null : (paths[path]?.unlock ?? null);
 }
 
 function statusOf(

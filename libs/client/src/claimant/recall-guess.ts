@@ -1,6 +1,6 @@
 /** Compares a phrase with the guesses that this device has stored, without spending one. */
 import { blind, cryptoReady, encodeBase64url } from '@wardkeep/crypto/internal';
-import { wipeStretched } from '@wardkeep/protocol/internal';
+import { isWordless, wipeStretched } from '@wardkeep/protocol/internal';
 import { acrossEpochs } from '../core/across-epochs.js';
 import { hasEpochMismatch, quorumError, withProgress, type ClientContext, type StoredAttempt } from '../core/index.js';
 import { textsToTry } from '../secrets/secret-phrase.js';
@@ -54,7 +54,7 @@ export async function recallGuess(context: ClientContext, input: RecallGuessInpu
   for (const { manifest } of backups) {
     const made = attempts.filter(({ manifestId }) => manifestId === manifest.id);
     const header = made[0] && manifest.body.header.paths[made[0].path];
-    if (header === undefined || header.unlock === 'quorum') continue;
+    if (header === undefined || isWordless(header.unlock)) continue;
     let same: StoredAttempt | undefined;
     for (const text of textsToTry(header.unlock, input.memorable)) {
       const stretched = await withProgress(context, 'derive-keys', () => stretchText(text, header));

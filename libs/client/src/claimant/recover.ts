@@ -1,17 +1,14 @@
 /** Recovers the secrets of a backup with an approved claim. */
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import {
-  claimedPath,
   claimRules,
-  identityInputOf,
-  normalizeIdentity,
+  isLockedByName,
+  isWordless,
   normalizeMemorableText,
   parseEnvelopeOf,
-  QUORUM_PHRASE,
   wipeStretched,
   type BackupSecret,
   type ManifestHeader,
-  type PathHeader,
   type SeedDoubt,
   type StatementId,
 } from '@wardkeep/protocol/internal';
@@ -20,6 +17,7 @@ import {
   culpritsOf,
   withProgress,
   InputError,
+  readState,
   RefusedError,
   WrongMemorableError,
   type ClientContext,
@@ -27,15 +25,16 @@ import {
 } from '../core/index.js';
 import { awaitedIn } from '../core/awaited-guardians.js';
 import { acrossEpochs } from '../core/across-epochs.js';
-import { textsToTry } from '../secrets/secret-phrase.js';
 import { loadClaim, type OpenedClaim } from './claim/claim-session.js';
+import { isRecovery } from './claim/erased-secrets.js';
 import { isCausedByDamage, unavailableError } from './claim/unavailable.js';
 import { toClaimError } from './recovery/claim-error.js';
 import { collectParts, type OpenedBackup } from './recovery/collect-parts.js';
 import { collectTickets } from './recovery/collect-tickets.js';
-import { stretchEarly, type EarlyStretch } from './recovery/early-stretch.js';
+import { stretchEarly } from './recovery/early-stretch.js';
 import { evaluateGuess, type CorrectGuess } from './recovery/evaluate-guess.js';
-import { prepareGuess, stretchText, type Guess } from './recovery/guess.js';
+import { blameFor, makeGuess } from './recovery/make-guess.js';
+import { doubtIn } from './claim/doubt.js';
 import { deletionOf } from './claim/select-backup.js';
 import { disputeIn } from './claim/dispute.js';
 import { agreedBackups, queryClaim, type AgreedBackup } from './claim/query-claim.js';
@@ -44,12 +43,15 @@ import { chooseBackup } from './recovery/choose-backup.js';
 
 /** Input to {@link recover}. */
 export interface RecoverInput {
-  /** The memorable information or executor phrase, as typed. Omit it for a path that needs neither. */
+  /**
+   * The memorable information or executor phrase, as typed. A path that needs neither ignores it, but an owner's backup with a
+   * `doubt` opens only without it: she would take its seed for the one that her words protect.
+   */
   readonly memorable?: string;
   /** Defaults to the newest claim of this device. */
   readonly claimId?: string;
   /**
-   * A manifest id or backup id. Defaults to the newest backup of the identity that is not vetoed, and once the claim
+   * A manifest id or backup id. Defaults to the newest backup of the identity that is not vetoed and needs words just if they are given, and once the claim
    * has opened one, of the same owner key. Anyone can enrol under a name, so let the user choose if the `items` of
    * `claimStatus` were made by several keys. She must also choose among the versions that an override brings back.
    */
@@ -60,8 +62,8 @@ export interface RecoverInput {
   readonly isOwnVersion?: boolean;
   /** The `id` that the user has picked from `ownership.conditions`. Void or recently changed conditions need it. */
   readonly conditions?: string | undefined;
-  /** Called as soon as the secrets are decrypted, so that the caller can save them before the take-over starts. */
-  readonly onSecrets?: (secrets: readonly BackupSecret[]) => void | Promise<void>;
+  /** Called as soon as the secrets are decrypted, so that the caller can save them before the take-over starts. With a `doubt`, adopt no seed. */
+  readonly onSecrets?: (secrets: readonly BackupSecret[], doubt?: SeedDoubt) => void | Promise<void>;
 }
 
 /** A guardian whose response was invalid, and the failed check. */
@@ -79,6 +81,8 @@ export interface Recovered {
   readonly label?: string;
   /** The owner key that made this version. */
   readonly madeBy?: string;
+  /** Set if it is locked by a name, so that it opened without words. */
+  readonly lock?: 'name';
   readonly secrets: readonly BackupSecret[];
   /** Time at which the owner made this version, in milliseconds since 1970. */
   readonly createdAt: number;
@@ -101,6 +105,8 @@ export interface Recovered {
  * `ownership` and does not fail the recovery. Call `finishRecovery` once the user has saved the secrets.
  * The lost device keeps its rights over her other backups: `restoreBackups` opens those too.
  *
+ * A backup with a `doubt` is taken over but never rotated. Have her `enrol` a new seed and move her funds, then call `answerDoubt`.
+ *
  * @example
  * ```ts
  * try {
@@ -113,8 +119,8 @@ export interface Recovered {
  * ```
  * @returns the secrets, which the caller wipes
  * @throws WrongMemorableError, PathLockedError
- * @throws NotApprovedError if approvals are missing or the delay has not ended; ClaimClosedError
- * @throws InputError NOT_CLAIMED, BACKUP_NOT_FOUND, BACKUP_DAMAGED, MEMORABLE_MISSING; if guardians know why a backup
+ * @throws NotApprovedError if approvals or matches are missing, or the delay has not ended; ClaimClosedError
+ * @throws InputError NOT_CLAIMED, BACKUP_NOT_FOUND, BACKUP_DAMAGED, MEMORABLE_MISSING, SEED_DOUBTED; if guardians know why a backup
  *   cannot be opened, the error's `unavailable` has the reason, as in `claimStatus`
  * @throws SeveralVersionsError if only the owner can choose the version; no guess is spent
  * @throws TooFewGuardiansError; RefusedError if guardians agree on a rejection
@@ -135,13 +141,17 @@ export async function recoverReviewed(
   if (memorable !== null) normalizeMemorableText(memorable);
   const loaded = await loadClaim(context, input.claimId);
   try {
-    const { opened, correct, listed, outcomes } = await acrossEpochs(context, loaded.federation, async (federation) => {
-      // Reload after an epoch transition, to reuse the guess that the previous round stored.
-      const claim = federation === loaded.federation ? loaded : await loadClaim(context, loaded.claimId);
-      return openInEpoch(context, { ...claim, federation }, input.backup, memorable);
-    });
+    const { opened, correct, listed, outcomes, doubt } = await acrossEpochs(
+      context,
+      loaded.federation,
+      async (federation) => {
+        // Reload after an epoch transition, to reuse the guess that the previous round stored.
+        const claim = federation === loaded.federation ? loaded : await loadClaim(context, loaded.claimId);
+        return openInEpoch(context, { ...claim, federation }, input.backup, memorable);
+      },
+    );
     const { secrets, createdAt, planKey, executorPhrase, label = secrets[0]?.label ?? '' } = opened.bundle;
-    await input.onSecrets?.(secrets);
+    await input.onSecrets?.(secrets, doubt);
     const { id: manifestId, body } = correct.guess.backup.manifest;
     const { backupId, backupVersion, ownerKey: madeBy } = body.header;
     const culprits = outcomes.flatMap((each) => culpritsOf(each));
@@ -158,7 +168,8 @@ export async function recoverReviewed(
       releases: opened.releases,
       listed,
       secrets,
-      memorable,
+      memorable: isWordless(correct.guess.header.unlock) ? null : memorable,
+      doubt,
       planKey,
       executorPhrase,
     };
@@ -166,7 +177,20 @@ export async function recoverReviewed(
     planKey.wipe();
     executorPhrase?.wipe();
     const deletion = deletionOf(correct.guess.backup, correct.guess.claim.federation.config.size);
-    return { manifestId, backupId, backupVersion, label, madeBy, secrets, createdAt, ...deletion, culprits, ownership };
+    return {
+      manifestId,
+      backupId,
+      backupVersion,
+      label,
+      madeBy,
+      ...(isLockedByName(body.header) && { lock: 'name' }),
+      secrets,
+      createdAt,
+      ...deletion,
+      ...(doubt && { doubt }),
+      culprits,
+      ownership,
+    };
   } catch (error) {
     throw error instanceof RefusedError ? toClaimError(error) : error;
   }
@@ -176,6 +200,7 @@ interface OpenedInEpoch {
   readonly opened: OpenedBackup;
   readonly correct: CorrectGuess;
   readonly listed: readonly AgreedBackup[];
+  readonly doubt: SeedDoubt | undefined;
   readonly outcomes: readonly (readonly Outcome<unknown>[])[];
 }
 
@@ -191,8 +216,17 @@ async function openInEpoch(
 ): Promise<OpenedInEpoch> {
   const querying = withProgress(context, 'query-claim', () => queryClaim(context, claim, enoughFor(claim)));
   const early = stretchEarly(context, claim, wanted, memorable);
-  const { guess, hasOtherForm } = await querying
-    .then((queried) => makeGuess(context, claim, chooseBackup(claim, queried, wanted), memorable, early))
+  const { guess, hasOtherText, doubt } = await querying
+    .then(async (queried) => {
+      const backup = chooseBackup(claim, queried, wanted, memorable !== null);
+      const found = await findDoubt(context, claim, backup);
+      if (found !== undefined && memorable !== null && isRecovery(claim.stored))
+        throw new InputError(
+          'SEED_DOUBTED',
+          'this backup has no words, and someone else may have chosen its seeds: open it without words, and only move its funds',
+        );
+      return { ...(await makeGuess(context, claim, backup, memorable, early)), doubt: found };
+    })
     .finally(() => early?.discard());
   const queried = await querying;
   try {
@@ -203,13 +237,14 @@ async function openInEpoch(
       opened,
       correct,
       listed: queried.backups,
+      doubt,
       outcomes: [queried.outcomes, counted.ticketOutcomes, correct.outcomes, opened.outcomes],
     };
   } catch (error) {
     if (error instanceof RefusedError && error.code === 'DELAY_NOT_OVER')
       throw toClaimError(error, awaitedIn(queried.responses, claim.federation).awaitedGuardians);
     // The last guess is left to the user.
-    if (hasOtherForm && error instanceof WrongMemorableError && error.guessesLeft > 1) {
+    if (hasOtherText && error instanceof WrongMemorableError && error.guessesLeft > 1) {
       const { stored } = await loadClaim(context, claim.claimId);
       return await openInEpoch(context, { ...claim, stored }, guess.backup.manifest.id, memorable);
     }
@@ -218,61 +253,34 @@ async function openInEpoch(
         'vetoed',
         disputeIn(guess.backup.views.values(), claim.federation.config.size).dispute,
       );
-    throw isCausedByDamage(error) ? unavailableError('damaged', { cause: error }) : error;
+    throw isCausedByDamage(error) ? unavailableError('damaged', { cause: error }) : blameFor(guess.header, error);
   } finally {
     wipeStretched(guess.stretched);
   }
 }
 
+/** A backup that an earlier claim has brought to this device with a doubt keeps it. */
+async function findDoubt(context: ClientContext, claim: OpenedClaim, version: AgreedBackup) {
+  const { backupId } = version.manifest.body.header;
+  const held = (await readState(context)).backups.find((each) => each.backupId === backupId);
+  return held?.doubt ?? doubtIn(claim.stored, version, claim.federation.config.size).doubt;
+}
+
 /**
  * Stops at q responses if each lists backups and t agree on every listed backup and its policy. Otherwise a guardian may be hiding or
- * inventing a backup, so the rest are asked too. So they are after a veto, of which a guardian may hide that it is disputed.
+ * inventing a backup, so the rest are asked too. So they are after a veto, of which a guardian may hide that it is disputed,
+ * and after a doubt, which a guardian may invent.
  */
 function enoughFor(claim: OpenedClaim): NonNullable<Parameters<typeof queryClaim>[2]> {
   const { config } = claim.federation;
   return (responses) => {
     const listing = [...responses].filter(([, response]) => response.backups.length > 0);
     if (!config.size.hasApprovalQuorum(listing.map(([index]) => index))) return false;
-    if (listing.some(([, { backups }]) => backups.some(({ status }) => status === 'vetoed'))) return false;
+    if (
+      listing.some(([, { backups }]) => backups.some(({ status, doubt }) => status === 'vetoed' || doubt !== undefined))
+    )
+      return false;
     const listed = new Set(listing.flatMap(([, response]) => response.backups.map(({ manifest }) => manifest.id)));
     return agreedBackups(responses, config).filter(({ policy }) => policy !== null).length === listed.size;
   };
-}
-
-/** What stands in for memorable information on a path that needs none. */
-function wordsOf({ clock }: ClientContext, { stored: { sent } }: OpenedClaim, { unlock }: PathHeader): string | null {
-  if (unlock === 'quorum') return QUORUM_PHRASE;
-  return unlock === 'name' && sent ? normalizeIdentity(identityInputOf(sent.identity), clock.now()).canonical : null;
-}
-
-/** Blinds the first form of the text that is not known to be wrong. */
-async function makeGuess(
-  context: ClientContext,
-  claim: OpenedClaim,
-  backup: AgreedBackup,
-  typed: string | null,
-  early: EarlyStretch | null,
-): Promise<{ guess: Guess; hasOtherForm: boolean }> {
-  const { paths } = backup.manifest.body.header;
-  const path = claimedPath(parseEnvelopeOf(claim.stored.claim, 'claim').body.kind, paths);
-  const header = path === null ? undefined : paths[path];
-  const commitments = path === null ? undefined : backup.epochPart.paths.get(path);
-  if (path === null || header === undefined || commitments === undefined) {
-    throw new InputError('BACKUP_NOT_FOUND', 'the backup cannot be recovered on this path');
-  }
-  const text = wordsOf(context, claim, header) ?? typed;
-  if (text === null)
-    throw new InputError('MEMORABLE_MISSING', 'this backup needs memorable information or the phrase for heirs');
-  const prepare = async (form: string): Promise<Guess> => {
-    const stretch = () => early?.take(backup, form) ?? stretchText(form, header);
-    const stretched = await withProgress(context, 'derive-keys', stretch);
-    return prepareGuess(context, claim, { backup, path, header, commitments, stretched });
-  };
-  const [first, other] = textsToTry(header.unlock, text);
-  try {
-    return { guess: await prepare(first), hasOtherForm: other !== undefined };
-  } catch (error) {
-    if (other === undefined || !(error instanceof WrongMemorableError)) throw error;
-    return { guess: await prepare(other), hasOtherForm: false };
-  }
 }

@@ -4,7 +4,7 @@ import type { Recovered } from './recover.js';
 
 /** Input to {@link restoreBackups}. */
 export interface RestoreBackupsInput {
-  /** The manifest id or backup id for which the user typed her text. */
+  /** The manifest id or backup id that the user has chosen, or for which she typed her text. */
   readonly backup: string;
   /** Calls `recover` with that text. Pass `isOwnVersion` only for the backup that she chose. */
   readonly open: (backup: string) => Promise<Recovered>;
@@ -25,8 +25,8 @@ export interface RestoredBackups {
 }
 
 /**
- * Opens the chosen backup, then the others of the same owner key. It skips deleted ones, never spends another's last guess,
- * and stops at the first failure. Call it again to resume, or with the text of a backup that is left.
+ * Opens the chosen backup, then the others of the same owner key. It skips deleted and doubted ones, never spends another's last guess,
+ * and stops at the first failure. After one that is locked by a name, it opens only such backups. Call it again to resume, or with the text of a backup that is left.
  *
  * @example
  * ```ts
@@ -50,8 +50,13 @@ export async function restoreBackups(input: RestoreBackupsInput): Promise<Restor
     try {
       // Asked before each guess, because other claims spend the same guesses.
       report = await input.status();
-      next = report.items?.find(
-        ({ backupId, madeBy, mayTryUnasked }) => mayTryUnasked && madeBy === first.madeBy && !tried.has(backupId),
+      const { items, backups } = report;
+      // No words were proven by a backup that is locked by a name, so none are spent on the others.
+      const fits = (id: string): boolean =>
+        first.lock !== 'name' || backups.some(({ backupId, unlock }) => backupId === id && unlock === 'name');
+      next = items?.find(
+        ({ backupId, madeBy, mayTryUnasked }) =>
+          mayTryUnasked && madeBy === first.madeBy && !tried.has(backupId) && fits(backupId),
       )?.backupId;
       if (next === undefined) return { opened, report, stopped: null };
       tried.add(next);

@@ -81,6 +81,12 @@ export const CLIENT_ERROR_CODES = [
   'CONDITIONS_UNCONFIRMED',
   /** A claim is open under the owner's name. Ask her, veto it or confirm that it is hers, and repeat the call. */
   'CLAIM_OPEN',
+  /** A claim or a death notice stands against the owner, so an unattended update was not made. Try again later, or ask her. */
+  'UPDATE_PUT_OFF',
+  /** Someone else may have chosen this backup's seeds. Open it only to move its funds, and enrol the new seed as a new backup. */
+  'SEED_DOUBTED',
+  /** A backup that is locked by a name needs a phone number with its country code, a mail address, a slip or a saved kit. */
+  'GROUND_MISSING',
   // Invalid arguments.
   /** An argument is invalid. */
   'INPUT_INVALID',

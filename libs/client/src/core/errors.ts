@@ -95,6 +95,8 @@ export class NotApprovedError extends ClientError<'NOT_APPROVED'> {
       readonly delayEndsAt: number | null;
       /** Present if the dates are unknown, as in `claimStatus`. */
       readonly awaitedGuardians?: AwaitedGuardians;
+      /** Set if guardians have yet to match backups without a sentence to this claim. */
+      readonly hasUnmatched?: true;
       /** For an inheritance claim: the code of each backup's unmet condition, and when time alone will meet it. */
       readonly heirs?: readonly {
         readonly backupId: string;
@@ -111,11 +113,13 @@ export class NotApprovedError extends ClientError<'NOT_APPROVED'> {
       'NOT_APPROVED',
       standing.heirs?.some(({ missing }) => missing !== null) === true
         ? `release conditions are not met: ${standing.heirs.map(({ missing, dispute }) => (dispute ? 'disputed' : missing)).join(', ')}`
-        : standing.heirs?.length === 0 && standing.approvals >= standing.approvalsNeeded
-          ? 'claim is approved, but guardians have found no backup so far'
-          : standing.delayEndsAt === null
-            ? `claim has ${String(standing.approvals)} of ${String(standing.approvalsNeeded)} approvals`
-            : 'the delay of the claim has not ended',
+        : standing.hasUnmatched === true
+          ? 'guardians have yet to match a backup to this claim'
+          : standing.heirs?.length === 0 && standing.approvals >= standing.approvalsNeeded
+            ? 'claim is approved, but guardians have found no backup so far'
+            : standing.delayEndsAt === null
+              ? `claim has ${String(standing.approvals)} of ${String(standing.approvalsNeeded)} approvals`
+              : 'the delay of the claim has not ended',
     );
   }
 }

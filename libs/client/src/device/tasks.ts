@@ -10,7 +10,8 @@ const CHECK_UP_MS = 90 * 86_400_000;
 export interface Task {
   /**
    * `claim` is her own recovery, and a closed status the way in which one has ended. `restored` is one that has brought all her
-   * items and could still open another: it is listed last, and asks nothing of her.
+   * items and could still open another: it is listed last, and asks nothing of her. `moveFunds` is about a doubted backup, and
+   * `saveKit` about a federation in which only a kit can show that a backup is hers.
    */
   readonly kind:
     | 'claim'
@@ -22,6 +23,8 @@ export interface Task {
     | 'change'
     | 'checkUp'
     | 'review'
+    | 'moveFunds'
+    | 'saveKit'
     | 'kit'
     | 'letters'
     | 'restored'
@@ -43,11 +46,12 @@ const aboutClaim = (kind: Task['kind'], { claimId, words, openedAt }: ClaimOverv
 });
 
 /**
- * Lists the tasks, most urgent first: open claims, unfinished enrolments and changes, due check-ins, overdue check-ups,
+ * Lists the tasks, most urgent first: funds to move, open claims, a kit to save, unfinished enrolments and changes, due check-ins, overdue check-ups,
  * outdated papers, and closed claims. A check-up brings the overview up to date with the guardians.
  */
 export function listTasks(overview: DeviceOverview, now: number): readonly Task[] {
   const { claims, joins, enrolments } = overview;
+  const trusted = { ...overview, backups: overview.backups.filter(({ doubt }) => doubt === undefined) };
   // An inheritance may include backups with different release dates, so the claim stays listed after one is opened.
   const heirs = claims
     .filter(({ sent }) => sent?.heir)
@@ -61,13 +65,15 @@ export function listTasks(overview: DeviceOverview, now: number): readonly Task[
   });
   const isOpen = ({ kind }: Task): boolean => kind === 'claim' || kind === 'heirs';
   return [
+    ...doubtTasks(overview.backups),
     ...own.filter(isOpen),
     ...[...heirs.filter(isOpen), ...joined].sort(newest),
+    ...kitTasks(trusted.backups),
     ...cutOff.sort(newest),
-    ...changeTasks(overview),
-    ...reviewTasks(overview.backups, now),
-    ...checkUpTasks(overview, now).slice(0, 1),
-    ...paperTasks(overview),
+    ...changeTasks(trusted),
+    ...reviewTasks(trusted.backups, now),
+    ...checkUpTasks(trusted, now).slice(0, 1),
+    ...paperTasks(trusted),
     ...[...own, ...heirs].filter((task) => !isOpen(task) && task.kind !== 'restored'),
     ...own.filter(({ kind }) => kind === 'restored'),
   ];
@@ -95,6 +101,18 @@ function recoveryTasks(claims: readonly ClaimOverview[]): Task[] {
     return isUnfinished ? aboutClaim(isClosedStatus(status) ? status : 'claim', claim) : [];
   });
 }
+
+const doubtTasks = (backups: readonly BackupOverview[]): Task[] =>
+  backups
+    .filter(({ doubt, endsAt, isDisowned }) => doubt !== undefined && endsAt === null && isDisowned !== true)
+    .map(({ backupId, label, signedAt }) => ({ kind: 'moveFunds', id: backupId, label, since: signedAt }));
+
+/** One kit carries the ids of all her backups with a federation. */
+const kitTasks = (backups: readonly BackupOverview[]): Task[] =>
+  backups
+    .filter(({ needsKit, endsAt }) => needsKit === true && endsAt === null)
+    .filter((backup, at, due) => due.findIndex(({ federationId }) => federationId === backup.federationId) === at)
+    .map(({ federationId, label, committedAt }) => ({ kind: 'saveKit', id: federationId, label, since: committedAt }));
 
 /** One for each item that lacks a change, however many it lacks. */
 const changeTasks = ({ backups, unfinishedChanges = [] }: DeviceOverview): Task[] =>

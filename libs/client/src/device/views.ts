@@ -8,6 +8,7 @@ import {
   type FederationId,
   type Membership,
   type PathHeader,
+  type SeedDoubt,
   type StatementId,
   postQuantumProtectionOf,
   suiteOf,
@@ -35,6 +36,7 @@ import { finishesByItself } from '../owner/finish-enrolments.js';
 import { hasLaterRound } from '../owner/vault-share/rounds.js';
 import { unfinishedChangesIn, type UnfinishedChange } from '../owner/life-events/unfinished-changes.js';
 import { hasSideKey } from '../owner/owner-key.js';
+import { hasNameLock } from '../owner/version-locks.js';
 import { isUnopenedWill } from '../owner/unopened-will.js';
 import { lacksSpare } from '../owner/enrolment/spare.js';
 import { reportedCorrection } from '../core/clock-correction.js';
@@ -85,6 +87,14 @@ export interface BackupOverview extends Readonly<Pick<StoredBackup, 'identity' |
   readonly delaySeconds?: number;
   /** The inheritance path; null if the backup has none. */
   readonly heirs: HeirsOverview | null;
+  /** Set if it is locked by her name, so that it has no words to ask for or to rehearse. Her kit carries its id, unless it is doubted. */
+  readonly lock?: 'name';
+  /** Set while only a kit that she has yet to save lets guardians match it. See `recordKit`. */
+  readonly needsKit?: true;
+  /** Set if it was recovered with a doubt. It can only be closed: until it has `endsAt` or `isDisowned`, she must move its funds. */
+  readonly doubt?: SeedDoubt;
+  /** Set if she has said that this doubted backup is someone else's. See `answerDoubt`. */
+  readonly isDisowned?: true;
   /** True if only heirs can open the backup. */
   readonly isWill: boolean;
   /** Set if a recovery took over this will. It must be renewed before its conditions can be loosened. */
@@ -114,6 +124,8 @@ export interface EnrolmentOverview {
   readonly backupVersion: number;
   readonly label: string;
   readonly startedAt: number;
+  /** Set if it is locked by her name. */
+  readonly lock?: 'name';
   /** Guardians that have signed a receipt so far. */
   readonly receipts: readonly number[];
   /** True once the commit is signed. The enrolment can then be resumed but not dropped. */
@@ -203,6 +215,7 @@ export async function deviceOverview(context: ClientContext): Promise<DeviceOver
         backupVersion: enrolment.backupVersion,
         label: enrolment.label,
         startedAt: enrolment.startedAt,
+        ...(hasNameLock(enrolment) && { lock: 'name' as const }),
         receipts: enrolment.receipts.map(({ index }) => index),
         isCommitted: enrolment.commit !== null,
         ...(isReshared(enrolment) && { isReshared: true as const }),
@@ -270,6 +283,10 @@ function backupOverview(
     endsAt: backup.endsAt ?? null,
     ...(delaySeconds !== undefined && { delaySeconds }),
     heirs: inheritance === undefined ? null : { unlock: inheritance.unlock, silenceSeconds },
+    ...(hasNameLock(backup) && { lock: 'name' }),
+    ...(backup.ground === 'kit-due' && { needsKit: true }),
+    ...(backup.doubt && { doubt: backup.doubt }),
+    ...(backup.isDisowned && { isDisowned: true }),
     isWill: recovery === undefined,
     ...(isUnopenedWill(backup) && { isUnopenedWill: true }),
   };

@@ -1,10 +1,11 @@
 /** Opens all backups of an inheritance with one phrase, and stops at the first that it does not open. */
+import { isWordless } from '@wardkeep/protocol/internal';
 import type { ClaimedBackupStatus } from '../claimant/claim-status.js';
 import type { RecalledGuess } from '../claimant/recall-guess.js';
 import { WrongMemorableError } from '../core/errors.js';
 
 /** A releasable backup, from `claimStatus`. */
-export type InheritedItem = Pick<ClaimedBackupStatus, 'manifestId' | 'unlock' | 'guessesLeft'>;
+export type InheritedItem = Pick<ClaimedBackupStatus, 'manifestId' | 'unlock' | 'guessesLeft' | 'doubt'>;
 
 /** Input to {@link openItems}. */
 export interface OpenItemsInput {
@@ -19,6 +20,8 @@ export interface OpenItemsInput {
 /** Result of {@link openItems}. Items are named by manifest id. */
 export interface OpenedItems {
   readonly opened: readonly string[];
+  /** The opened items whose seeds someone else may know. Tell the heirs to move those funds at once. */
+  readonly doubted: readonly string[];
   /** Items that the phrase does not open. */
   readonly wrong: readonly string[];
   /** The wrong guess that guardians counted in this call, if any. */
@@ -28,6 +31,8 @@ export interface OpenedItems {
   /** Items that failed for another reason than the phrase. */
   readonly failed: readonly { readonly manifestId: string; readonly error: unknown }[];
 }
+
+const needsWords = ({ unlock }: InheritedItem): boolean => unlock === null || !isWordless(unlock);
 
 /**
  * Opens every item that costs no guess, then tries the phrase on the others until one fails. Items can have different
@@ -49,7 +54,7 @@ export interface OpenedItems {
  */
 export async function openItems({ items, known, open }: OpenItemsInput): Promise<OpenedItems> {
   const statusOf = (item: InheritedItem): RecalledGuess['status'] | 'new' =>
-    item.unlock === 'quorum' ? 'right' : (known.find((each) => each.manifestId === item.manifestId)?.status ?? 'new');
+    !needsWords(item) ? 'right' : (known.find((each) => each.manifestId === item.manifestId)?.status ?? 'new');
   const having = (status: ReturnType<typeof statusOf>) => items.filter((item) => statusOf(item) === status);
   // Spreading the risk keeps any one item from locking.
   const fresh = having('new')
@@ -72,7 +77,7 @@ export async function openItems({ items, known, open }: OpenItemsInput): Promise
     try {
       await open(item);
       opened.push(manifestId);
-      hasOpened ||= item.unlock !== 'quorum';
+      hasOpened ||= needsWords(item);
     } catch (error) {
       if (error instanceof WrongMemorableError) {
         wrong.push(manifestId);
@@ -82,5 +87,6 @@ export async function openItems({ items, known, open }: OpenItemsInput): Promise
       isStopped ||= status !== 'right';
     }
   }
-  return { opened, wrong, counted, untried, failed };
+  const doubted = items.flatMap(({ manifestId, doubt }) => (doubt && opened.includes(manifestId) ? manifestId : []));
+  return { opened, doubted, wrong, counted, untried, failed };
 }

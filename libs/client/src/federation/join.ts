@@ -3,6 +3,8 @@ import { cryptoReady, decodeBase64url, encodeBase64url, SecretBytes, inSteps } f
 import {
   ProtocolError,
   parseInvite,
+  parsePaperCode,
+  type IdentityInput,
   parseNodeAddress,
   type FederationId,
   type Invite,
@@ -93,6 +95,8 @@ export async function reconnect(
 interface DiscoveredFederation extends FoundMembership {
   readonly federationId: FederationId;
   readonly invite: Invite;
+  /** The member whom the invite names, if it is a slip. */
+  readonly slipOwner?: IdentityInput | undefined;
 }
 
 /**
@@ -106,7 +110,9 @@ export async function discover(
   firstUrls: readonly string[] = [],
 ): Promise<DiscoveredFederation> {
   const invite = parseInvite(inviteText);
-  return discoverAt(context, invite, (storedUrls) => [...firstUrls, ...invite.guardianUrls, ...storedUrls]);
+  const paper = invite.enrolmentToken === undefined ? null : parsePaperCode(inviteText);
+  const found = await discoverAt(context, invite, (stored) => [...firstUrls, ...invite.guardianUrls, ...stored]);
+  return { ...found, slipOwner: paper?.kind === 'slip' ? paper.owner : undefined };
 }
 
 async function discoverAt(
@@ -148,6 +154,7 @@ export async function confirmAndStore(context: ClientContext, found: DiscoveredF
       federationId,
       joinedAt: before?.joinedAt ?? context.clock.now(),
       token,
+      slipOwner: invite.enrolmentToken === undefined ? before?.slipOwner : found.slipOwner,
       ...stateOf(context, federation, found.announcements, before),
     });
   });

@@ -21,6 +21,9 @@ import {
 } from '../core/index.js';
 import { findActs, withPendingPolicy } from './acts/pending-acts.js';
 import { sendAct } from './acts/send-act.js';
+import { requireUndoubted } from './doubted.js';
+import { requireGroundKept } from './enrolment/ground.js';
+import { requireDelayForName } from './enrolment/recovery-lock.js';
 import { requireChosen } from './health/open-choice.js';
 import { requireStillOwn } from './health/standing.js';
 import { fetchBackupReport, withNewest } from './enrolment/latest-version.js';
@@ -30,6 +33,7 @@ import { isSealedFor } from './enrolment/stage-and-commit.js';
 import { highestPolicyNumber } from './enrolment/staged-policies.js';
 import { openOwnBackup } from './owner-statement.js';
 import { readPlan } from './read-policy.js';
+import { hasNameLock } from './version-locks.js';
 
 /** Input to {@link changePolicy}. Looser conditions apply after 7 days for recovery and 30 for inheritance. */
 export interface PolicyChange {
@@ -47,7 +51,8 @@ export interface PolicyChange {
  * It loosens and drops conditions without asking, and answers an open choice of conditions. Pass only what the owner has
  * written herself, and prefer `changePolicyChecked`.
  *
- * @throws ProtocolError POLICY_INVALID; InputError NOT_JOINED, NOT_ENROLLED, BACKUP_DELETED
+ * @throws ProtocolError POLICY_INVALID; InputError NOT_JOINED, NOT_ENROLLED, BACKUP_DELETED, SEED_DOUBTED
+ * @throws InputError GROUND_MISSING if it removes the contact of a backup that is locked by a name, without a slip or a saved kit
  * @throws InputError INPUT_INVALID if a renewal was interrupted during its commit and must be resumed first
  * @throws RefusedError such as POLICY_INVALID or OWNER_KEY_REPLACED; TooFewGuardiansError. With `isPending`, the change may
  *   yet take effect: see `resendAct` and `undoChange`
@@ -62,7 +67,8 @@ export function changePolicy(context: ClientContext, change: PolicyChange): Prom
  *
  * @param amend - receives the newest policy, its plan, and whether it is pending. The plan is null if there is none or this
  *   device cannot decrypt it
- * @param options - `isRestatement` is for signing an earlier policy again, which leaves nothing to undo
+ * @param options - `isRestatement` is for signing an earlier policy again, which leaves nothing to undo. With `isUnattended`, the
+ *   policy of a backup that is locked by a name is no sign of life
  * @throws InputError CONDITIONS_UNCONFIRMED as `requireChosen`, unless the change `mayChoose`. It is then signed as her choice, if one
  *   is open
  */
@@ -70,10 +76,11 @@ export async function amendPolicy(
   context: ClientContext,
   { backupId, federationId }: Pick<PolicyChange, 'backupId' | 'federationId'>,
   amend: (newest: Body<'policy'>, plan: Plan | null, isPending: boolean) => Omit<PolicyToSign, 'number'>,
-  { mayChoose = false, isRestatement = false } = {},
+  { mayChoose = false, isRestatement = false, isUnattended = false } = {},
 ): Promise<readonly GuardianOutcome[]> {
   await cryptoReady();
   const { federation: joined, key, owner, stored } = await openOwnBackup(context, backupId, federationId);
+  requireUndoubted(stored);
   const { backups, enrolments } = await readState(context);
   const committing = enrolments.find((each) => isSameBackup(each, stored) && each.commit !== null);
   // The plan is sealed to the current guardians, so it is rebuilt after an epoch transition.
@@ -97,6 +104,12 @@ export async function amendPolicy(
     const { paths: asked, plan } = amend(before, planBefore, pending !== undefined);
     const { suite, paths: enrolled } = parseEnvelopeOf(newest.manifest, 'manifest').body.header;
     const unlock = enrolled.inheritance?.unlock;
+    const lock = hasNameLock(newest) ? ('name' as const) : undefined;
+    if (lock !== undefined && !isRestatement) {
+      requireDelayForName(asked.recovery, config);
+      // What she chooses against may be a thief's contact.
+      if ((latest?.choice ?? null) === null) await requireGroundKept(stored.ground, planBefore, plan);
+    }
     const membership = await membershipForSealing(context, federation);
     const issuedAt = federationTime(context, federation);
     const signed = [newest, ...backups].map(({ policy }) => policy);
@@ -109,8 +122,14 @@ export async function amendPolicy(
     // device's renewal, the recovered bundle must not open the plan.
     const bundlePlanKey = newest.manifest === stored.manifest ? stored.bundlePlanKey : undefined;
     const contentKey = bundlePlanKey && deriveContentKey(bundlePlanKey, { ...stored, number });
-    const toSign = { number, paths, plan, isChoice: latest !== null && latest.choice !== null };
-    const input = { membership, ownerKey: key, backupId, suite, policy: toSign, issuedAt, contentKey };
+    const toSign = {
+      number,
+      paths,
+      plan,
+      isChoice: latest !== null && latest.choice !== null,
+      isUnattended: isUnattended && lock !== undefined,
+    };
+    const input = { membership, ownerKey: key, backupId, suite, lock, policy: toSign, issuedAt, contentKey };
     const { policy, parcels } = await buildPolicy(input, context.rng).finally(() => contentKey?.wipe());
     // What she has chosen against may be a thief's, and signing a plan that this device cannot read would erase it.
     const canUndo = !isRestatement && !toSign.isChoice && (planBefore !== null || before.plan === null);

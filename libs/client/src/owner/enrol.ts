@@ -17,6 +17,7 @@ import {
   type EnrolmentResult,
 } from './enrolment/stage-and-commit.js';
 import { itemsUnderNameOf } from './enrolment/claimed-name.js';
+import { isUnattendedVersion } from './enrolment/stored-enrolment.js';
 import { requireClaimsAnswered } from './open-claims.js';
 import { isKeyReported } from './enrolment/refused-key.js';
 import { requireSoundBackup } from './enrolment/require-sound.js';
@@ -70,6 +71,7 @@ const MAX_ATTEMPTS = 3;
  * @throws RefusedError OWNER_KEY_OVERRIDDEN if the device's key is reported stolen; nothing stays stored. See `mayMakeNewKey`
  * @throws InputError NOT_JOINED, INPUT_INVALID, VAULT_SHARE_DAMAGED, VAULT_PASSWORD_WRONG, VAULT_SHARES_TOGETHER
  * @throws InputError SECRET_BROKEN if a checksum fails, or a file is blank or a shortcut. The kind `note` takes any text
+ * @throws InputError MEMORABLE_MISSING without `memorable` or `lock`; GROUND_MISSING, UPDATE_PUT_OFF with `lock`
  * @throws InputError SECRET_UNCHECKED if a page cannot fetch the word lists for a seed
  * @throws ProtocolError as `normalizeIdentity`, `requireWholeName` and `sealBackup`
  */
@@ -136,7 +138,7 @@ export async function sealAndEnrol(
     mustAsk = beforeCommit !== undefined;
     const stored = await storeVersion(context, sealed);
     const numbers = { ...next.numbers, origin: sealed.origin };
-    const options = clampReceipts(current, request);
+    const options = { ...clampReceipts(current, request), isUnattended: request.isUnattended };
     try {
       return await stageAndCommit(context, current, stored, { ...options, beforeCommit });
     } catch (error) {
@@ -173,7 +175,8 @@ async function askAboutClaims(
   { entry, lookupId }: Awaited<ReturnType<typeof sealVersion>>,
 ): Promise<Check | undefined> {
   const items = itemsUnderNameOf(await readState(context), entry, lookupId, context.clock.now());
-  const check = () => requireClaimsAnswered(context, federation, { act: 'saving', items });
+  const act = isUnattendedVersion(entry) ? 'unattended' : 'saving';
+  const check = () => requireClaimsAnswered(context, federation, { act, items });
   try {
     await check();
     return undefined;

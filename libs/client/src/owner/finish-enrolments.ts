@@ -68,7 +68,8 @@ export async function finishEnrolments(context: ClientContext): Promise<readonly
     } catch (error) {
       if (!(error instanceof ClientError)) throw error;
       const { code } = error as ClientError;
-      attempts.push({ backupId, label, status: isPassingCode(code) ? 'waiting' : 'needs-owner', code });
+      const mayPass = isPassingCode(code) || code === 'UPDATE_PUT_OFF';
+      attempts.push({ backupId, label, status: mayPass ? 'waiting' : 'needs-owner', code });
     }
   }
   return attempts;

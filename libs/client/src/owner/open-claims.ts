@@ -11,6 +11,7 @@ import {
   ClaimOpenError,
   collect,
   groupByAgreement,
+  InputError,
   quorumError,
   readState,
   type ClientContext,
@@ -30,8 +31,8 @@ const RETRY_MS = 15 * 60_000;
 
 /** What the device is about to sign. */
 export interface Intent {
-  /** A sign of life conflicts only with a claim of her death. */
-  readonly act: 'saving' | 'sign-of-life';
+  /** A sign of life conflicts only with a claim of her death. `unattended` is a saving about which nobody can be asked. */
+  readonly act: 'saving' | 'sign-of-life' | 'unattended';
   /** The device's items that are, or may be, under the name concerned. */
   readonly items: readonly StoredBackup[];
   /** Set if a later step of the same operation asks again. */
@@ -55,7 +56,8 @@ function liveIn({ claims }: CheckUpResponse): Listed[] {
 /**
  * Returns once no claim on these items awaits her answer. If guardians lack a veto that she gave, it is sent again.
  *
- * @throws ClaimOpenError; TooFewGuardiansError or RefusedError if fewer than q guardians list the claims
+ * @throws ClaimOpenError; InputError UPDATE_PUT_OFF instead, if the act is unattended
+ * @throws TooFewGuardiansError or RefusedError if fewer than q guardians list the claims
  */
 export async function requireClaimsAnswered(
   context: ClientContext,
@@ -64,10 +66,15 @@ export async function requireClaimsAnswered(
 ): Promise<void> {
   const state = await readState(context);
   const now = context.clock.now();
+  const oneOfEachKey = intent.items.filter(
+    (item, at, all) => all.findIndex(({ ownerKey }) => ownerKey === item.ownerKey) === at,
+  );
+  if (intent.act === 'unattended') {
+    await Promise.all(oneOfEachKey.map((item) => requireUndisturbed(context, federation, state, intent, item)));
+    return;
+  }
   const perKey = await Promise.all(
-    intent.items
-      .filter((item, at, all) => all.findIndex(({ ownerKey }) => ownerKey === item.ownerKey) === at)
-      .map((item) => findUnanswered(context, federation, { state, intent, now }, item)),
+    oneOfEachKey.map((item) => findUnanswered(context, federation, { state, intent, now }, item)),
   );
   const unanswered = perKey.flatMap((each) => each.unanswered);
   if (unanswered.length > 0) {
@@ -81,6 +88,39 @@ export async function requireClaimsAnswered(
   // A veto with `isVoid` holds nothing up here: its key was reported, so guardians refuse what it saves.
   if (intent.isPreliminary !== true && perKey.some(({ owner }) => owner.claimsAsked !== undefined))
     await saveAsked(context, perKey, () => undefined);
+}
+
+/**
+ * A dead owner's wallet may still be running, and each version that it saved would start her heirs' wait again (promise 5). Unlike
+ * her own saving, this stores no question and sends no veto. Her recovery no longer counts once it has released the item.
+ */
+async function requireUndisturbed(
+  context: ClientContext,
+  federation: JoinedFederation,
+  state: DeviceState,
+  { items }: Intent,
+  item: StoredBackup,
+): Promise<void> {
+  const { size } = federation.config;
+  const isHers = ({ backupId }: { readonly backupId: string }) => items.some((each) => each.backupId === backupId);
+  const isRunning = ({ claim, status, otherItem }: Report): boolean => {
+    const { id, body } = parseEnvelopeOf(claim, 'claim');
+    if (body.kind === 'recovery' && isOwnClaim(state, id)) return isLive(status);
+    return !isClosedStatus(status) || (otherItem !== undefined && isLive(otherItem.status));
+  };
+  const isDisturbed = ({ claims, deaths }: CheckUpResponse): boolean =>
+    claims.filter(isHers).some(isRunning) || deaths.filter(isHers).some(({ isAnswered }) => !isAnswered);
+  const [owner, need] = [getOwnerKey(state, item), size.approvalThreshold];
+  const { ok, outcomes } = await collect(
+    context,
+    federation.guardians,
+    async (guardian, options) =>
+      isDisturbed((await requestHealth(context, federation, owner, guardian, options)).response),
+    { step: 'check-up', isEnough: (ok) => ok.length >= need && ok.every(({ value }) => !value) },
+  );
+  if (ok.length < need) throw quorumError('check-up', need, outcomes);
+  if (size.hasClosingRejections(ok.flatMap(({ index, value }) => (value ? parseGuardianIndex(index) : []))))
+    throw new InputError('UPDATE_PUT_OFF', 'the backup was not updated, because of a claim or a death notice');
 }
 
 type Asked = StoredOwner['claimsAsked'];

@@ -33,12 +33,13 @@ export async function readPlan(
   owner: DeviceOwnerKey,
 ): Promise<Plan | null> {
   const { body } = parseEnvelopeOf(stored.policy, 'policy');
-  // Another device may have renewed the backup, so the stored version does not tell the policy's suite.
-  for (const suite of ['wardkeep-2', 'wardkeep-1'] as const) {
-    const planKey = planKeyOf(owner.key, stored.backupId, suite);
-    const plan = await openOwnPlan(body, planKey).finally(() => planKey.wipe());
-    if (plan !== null) return plan;
-  }
+  // Another device may have renewed the backup, so the stored version does not tell the policy's suite or lock.
+  for (const lock of [undefined, 'name'] as const)
+    for (const suite of ['wardkeep-2', 'wardkeep-1'] as const) {
+      const planKey = planKeyOf(owner.key, stored.backupId, suite, lock);
+      const plan = await openOwnPlan(body, planKey).finally(() => planKey.wipe());
+      if (plan !== null) return plan;
+    }
   if (stored.formerContentKey !== undefined) return decryptPlan(body, stored.formerContentKey);
   return stored.bundlePlanKey === undefined ? null : openOwnPlan(body, stored.bundlePlanKey);
 }

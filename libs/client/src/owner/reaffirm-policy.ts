@@ -3,6 +3,7 @@ import { parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import { readState, RefusedError, TooFewGuardiansError, type ClientContext, type StoredBackup } from '../core/index.js';
 import { findActs } from './acts/pending-acts.js';
 import { amendPolicy } from './change-policy.js';
+import { isDoubted } from './doubted.js';
 import { isDeletedElsewhere } from './health/standing.js';
 import { fetchBackupReport, hasStagedPolicy, withNewest } from './enrolment/latest-version.js';
 import { isSameBackup } from './same-backup.js';
@@ -16,9 +17,9 @@ const ABANDONED_AFTER_MS = 3_600_000;
 const isRecoveredPolicy = ({ policy, ownerKey }: StoredBackup): boolean =>
   parseEnvelopeOf(policy, 'policy').body.signer.key !== ownerKey;
 
-/** Whether another policy may outrank the stored one without the owner's consent. Makes no request. */
+/** Whether another policy may outrank the stored one without the owner's consent. A doubted one is never signed again. Makes no request. */
 export const mayBeOutranked = (stored: StoredBackup): boolean =>
-  isRecoveredPolicy(stored) || stagedPoliciesOf(stored).length > 0;
+  !isDoubted(stored) && (isRecoveredPolicy(stored) || stagedPoliciesOf(stored).length > 0);
 
 /**
  * Signs the standing policy again if a dropped renewal or a former owner key has signed a higher number. The need follows
@@ -39,6 +40,7 @@ export async function reaffirmPolicy(
     if (await isOutranked(context, backup, pending !== undefined))
       await amendPolicy(context, backup, ({ paths }, plan) => ({ paths, plan: plan ?? undefined }), {
         isRestatement: true,
+        isUnattended: true,
       });
   } catch (error) {
     if (!(error instanceof TooFewGuardiansError || error instanceof RefusedError)) throw error;

@@ -16,18 +16,23 @@ import {
 } from './enrolment/stage-and-commit.js';
 import {
   getPending,
+  isUnattendedVersion,
   requireNewestPolicy,
   stopWaiting,
   withoutForgottenReceipts,
 } from './enrolment/stored-enrolment.js';
 import { requireStillWanted } from './enrolment/require-still-wanted.js';
 import { requireClaimsAnswered } from './open-claims.js';
+import { hasNameLock } from './version-locks.js';
 
 /** Options of {@link resumeEnrolment}. */
 export interface ResumeOptions extends ReceiptOptions {
   /** The owner has been told of `BACKUP_DELETED`, and wants to keep the backup. */
   readonly undoesDeletion?: boolean | undefined;
-  /** The owner did not ask for this call. It throws `CHANGE_NOT_CONFIRMED` after a death notice, a take-over or a change for heirs. */
+  /**
+   * The owner did not ask for this call. It throws `CHANGE_NOT_CONFIRMED` after a death notice, a take-over or a change for heirs.
+   * A backup that is locked by a name is then committed as unattended, and a claim or a death notice throws `UPDATE_PUT_OFF`.
+   */
   readonly isUnattended?: boolean | undefined;
 }
 
@@ -75,16 +80,21 @@ export async function continueEnrolment(
     failWaiting(context, stored, error),
   );
   await requireResumable(context, federation, stored, options.undoesDeletion === true);
-  if (options.isUnattended === true) await requireStillWanted(context, federation, stored);
+  const isUnattended = isUnattendedVersion(stored) || (options.isUnattended === true && hasNameLock(stored));
+  const requireWanted = () => options.isUnattended === true && requireStillWanted(context, federation, stored);
+  // A death notice only puts off a commit that is no sign of life.
+  if (!isUnattended) await requireWanted();
   // After a reshare it can only find out whether guardians already have the commit.
   if (!areClaimsAnswered && isSealedFor(stored, federation.config)) {
     const items = itemsUnderNameOf(await readState(context), stored, null, context.clock.now());
-    await requireClaimsAnswered(context, federation, { act: 'saving', items }).catch(async (error: unknown) => {
+    const act = isUnattended ? 'unattended' : 'saving';
+    await requireClaimsAnswered(context, federation, { act, items }).catch(async (error: unknown) => {
       // The claim may be true, and the version must not commit by itself once that is over.
       if (error instanceof ClaimOpenError) await stopWaiting(context, stored);
       return failWaiting(context, stored, error);
     });
   }
+  if (isUnattended) await requireWanted();
   return acrossEpochs(context, federation, async (current) =>
     isSealedFor(stored, current.config)
       ? stageAndCommit(context, current, withoutForgottenReceipts(stored, current.membership), options)

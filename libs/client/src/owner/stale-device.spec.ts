@@ -295,6 +295,9 @@ const EXEMPT: readonly OperationName[] = [
   'forgetDevice',
   'forgetMove',
   'recordPrinting',
+  'recordKit',
+  // Sends only what `deleteBackup` sends.
+  'answerDoubt',
   'keepUnchanged',
   'listUnfinishedChanges',
   'importState',

@@ -20,6 +20,8 @@ export interface PolicyToSign {
   readonly isChoice?: boolean | undefined;
   /** Set if it must count only once its version is committed. */
   readonly needsCommit?: boolean | undefined;
+  /** Set if a program signs it while the owner may be absent. */
+  readonly isUnattended?: boolean | undefined;
 }
 
 /** The default inheritance policy: anyone with the phrase may claim, under the federation's own rules. */
@@ -53,6 +55,8 @@ interface PolicyInput {
   readonly backupId: BackupId;
   /** The backup's suite, which selects the plan key. Defaults to suite 1. */
   readonly suite?: Suite;
+  /** Set if the backup is locked by a name, which also selects the plan key. */
+  readonly lock?: 'name' | undefined;
   readonly policy: PolicyToSign;
   /** Milliseconds since 1970. */
   readonly issuedAt: number;
@@ -67,10 +71,10 @@ interface PolicyInput {
  */
 export async function buildPolicy(input: PolicyInput, rng: Rng): Promise<BuiltPolicy> {
   const { membership, ownerKey, backupId, issuedAt } = input;
-  const { number, paths, plan, isChoice, needsCommit } = input.policy;
+  const { number, paths, plan, isChoice, needsCommit, isUnattended } = input.policy;
   const { current: config } = membership;
   const key = publicKeyText(ownerKey);
-  const planKey = planKeyOf(ownerKey, backupId, input.suite);
+  const planKey = planKeyOf(ownerKey, backupId, input.suite, input.lock);
   const context = { config, backupId, number, ownerKey: key };
   const sealed =
     plan === undefined
@@ -86,6 +90,7 @@ export async function buildPolicy(input: PolicyInput, rng: Rng): Promise<BuiltPo
         number,
         ...(isChoice === true && { isChoice }),
         ...(needsCommit === true && { needsCommit }),
+        ...(isUnattended === true && { isUnattended }),
         paths,
         plan: sealed.plan,
         parcelDigests: sealed.parcelDigests,
@@ -100,13 +105,23 @@ export async function buildPolicy(input: PolicyInput, rng: Rng): Promise<BuiltPo
  * Derives the plan key from the owner key's seed (HKDF-SHA-512). It opens the plans that this owner key signed for the
  * backup.
  *
+ * Versions that are locked by a name have their own. With the salt in another version's manifest, the usual key tests the phrase
+ * for heirs, and t guardians can open such a bundle without guessing (promise 9).
+ *
  * @returns 32 bytes; the caller wipes them
  */
-export function planKeyOf(ownerKey: SigningKey, backupId: string, suite: Suite = 'wardkeep-1'): SecretBytes {
+export function planKeyOf(
+  ownerKey: SigningKey,
+  backupId: string,
+  suite: Suite = 'wardkeep-1',
+  lock?: 'name',
+): SecretBytes {
   const seed = ownerKey.seed();
   // The plan key. Suite 2 has its own, because a quantum computer can read the one in a suite 1 bundle.
   const label = suite === 'wardkeep-2' ? 'wardkeep/2/plan-key' : 'wardkeep/1/plan-key';
-  const key = hkdfSha512(seed.reveal(), utf8(backupId), utf8(label), 32);
+  // The plan key of a version that is locked by a name.
+  const byName = suite === 'wardkeep-2' ? 'wardkeep/2/name-plan-key' : 'wardkeep/1/name-plan-key';
+  const key = hkdfSha512(seed.reveal(), utf8(backupId), utf8(lock === 'name' ? byName : label), 32);
   seed.wipe();
   return SecretBytes.from(key);
 }

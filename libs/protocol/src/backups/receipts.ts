@@ -101,9 +101,14 @@ export function signCommit(
   version: BackupVersion,
   receipts: readonly Receipt[],
   parcels: ReadonlyMap<number, string>,
-  common: { readonly config: SealedConfig; readonly ownerKey: SigningKey; readonly issuedAt: number },
+  common: {
+    readonly config: SealedConfig;
+    readonly ownerKey: SigningKey;
+    readonly issuedAt: number;
+    readonly isUnattended?: boolean | undefined;
+  },
 ): ParsedStatement<'commit'> {
-  const { config, ownerKey, issuedAt } = common;
+  const { config, ownerKey, issuedAt, isUnattended } = common;
   const byGuardian = new Map(receipts.map((receipt) => [receipt.body.signer.index, receipt.text as string]));
   requireReceipts(byGuardian.size, config.size.receiptsFor(version.backupVersion));
   return signStatement<'commit'>(
@@ -118,6 +123,7 @@ export function signCommit(
         .filter(([index]) => !byGuardian.has(index))
         .toSorted(([a], [b]) => a - b)
         .map(([index, parcel]) => ({ index, digest: sealedDigest(parcel) })),
+      ...(isUnattended === true && { isUnattended }),
     },
     ownerKey,
   );

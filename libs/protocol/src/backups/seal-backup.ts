@@ -113,13 +113,19 @@ export async function sealBackupWithClaimKey(
   const manifest = await inSteps(() => signManifest(input, header, split, payload));
   const epochPart = await inSteps(() => signEpochPart(input, manifest, split));
   const [{ policy, parcels: policyParcels }, parcels] = await Promise.all([
-    buildPolicy({ ...input, suite, backupId: header.backupId, policy: policyWithAllPaths(input) }, rng),
+    buildPolicy(
+      { ...input, suite, lock: lockOf(input.paths), backupId: header.backupId, policy: policyWithAllPaths(input) },
+      rng,
+    ),
     Promise.all(config.guardians.map((guardian) => parcelFor(guardian, input, manifest, { lookupId, nonce }, split))),
   ]);
   for (const path of split) path.wipe();
   const sealed = { manifest, epochPart, policy, policyParcels, parcels: new Map(parcels), payload };
   return { sealed, claimKey: locked.find(({ path }) => path === 'recovery')?.claimKey ?? null };
 }
+
+const lockOf = ({ recovery }: BackupToSeal['paths']): 'name' | undefined =>
+  recovery?.unlock === 'name' ? 'name' : undefined;
 
 const suiteToSeal = ({ current }: Membership): Suite =>
   current.guardians.every(({ kemKey }) => kemKey !== undefined) ? 'wardkeep-2' : 'wardkeep-1';
@@ -152,7 +158,7 @@ function paddedBundle({ ownerKey, origin, paths, secrets, label, issuedAt, membe
       `the secrets have ${size} bytes; a single secret may have ${maxSecretBytes(maxBytes)}, and several a little less together`,
     );
   if (size > maxBytes) throw tooLarge();
-  const planKey = planKeyOf(ownerKey, backupIdOf(origin), suiteToSeal(membership));
+  const planKey = planKeyOf(ownerKey, backupIdOf(origin), suiteToSeal(membership), lockOf(paths));
   const { inheritance } = paths;
   const executorPhrase = inheritance?.unlock === 'phrase' ? inheritance.memorable : null;
   const bundle = encodeBundle({ secrets, label, planKey, executorPhrase, createdAt: issuedAt });

@@ -2,6 +2,7 @@
  * The Comlink interfaces of page and worker. Both use the worker's own channel, so progress and secrets always arrive before the
  * result. `Comlink.proxy` callbacks would each get a separate channel, without that ordering.
  */
+import type { SeedDoubt } from '@wardkeep/protocol/internal';
 import { type Endpoint, transfer } from 'comlink';
 import type { ProgressEvent } from '../../core/index.js';
 import type { OperationName } from '../operations.js';
@@ -33,7 +34,7 @@ export interface WorkerApi {
 export interface PageApi {
   progress(id: number, event: ProgressEvent): void;
   /** Delivers recovered secrets while the call continues. */
-  secrets(id: number, secrets: Message): void;
+  secrets(id: number, secrets: Message, doubt?: SeedDoubt): void;
 }
 
 /** Encodes a value, and marks the copies of its secrets for transfer. */

@@ -25,6 +25,7 @@ import {
 import { awaitedIn } from '../../core/awaited-guardians.js';
 import type { ClaimParticipant } from './claim-session.js';
 import { disputeIn } from './dispute.js';
+import { hasUnmatchedIn } from './doubt.js';
 import { type HeirsBackupStatus, type JoinedHeir, unconfirmedNamesIn } from './heirs-status.js';
 import type { QueriedClaim } from './query-claim.js';
 import { believedCount } from './readiness.js';
@@ -82,6 +83,8 @@ export interface ClaimSummary {
    * them in a document: 0 is the claim's `identity`, 1 and 2 are its `otherNames`. Absent if there are none.
    */
   readonly unconfirmedNames?: readonly number[];
+  /** Set if the name has backups without a sentence that too few guardians have matched to this claim. They still can. */
+  readonly hasUnmatched?: true;
   /** Joined heirs that at least t guardians report, oldest first. */
   readonly joins: readonly JoinedHeir[];
   readonly guardians: readonly GuardianOutcome[];
@@ -117,6 +120,7 @@ export function summarizeClaim(participant: ClaimParticipant, queried: QueriedCl
     ...(unavailable.length === 0 ? {} : { unavailable }),
     ...(unconfirmedNames.length === 0 ? {} : { unconfirmedNames }),
     ...(participant.federation.config.size.hasRecoverQuorum(pausing) && { hasPause: true }),
+    ...(hasUnmatchedIn(responses, participant.federation.config.size) && { hasUnmatched: true }),
     ...(voidedBy !== undefined && { voidedBy }),
     ...awaitedIn(responses, participant.federation),
     ...disputeIn(responses.values(), participant.federation.config.size),

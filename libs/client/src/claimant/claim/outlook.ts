@@ -4,11 +4,12 @@ import type { ClaimedWill } from '../wills/will-status.js';
 import type { ClaimSummary } from './claim-summary.js';
 import type { HeirsBackupStatus } from './heirs-status.js';
 import type { QueriedClaim } from './query-claim.js';
-import { opensNow, type VersionStatus } from './readiness.js';
+import { believedCount, opensNow, type VersionStatus } from './readiness.js';
 
 /**
  * - `ready`: a backup opens now.
  * - `waiting`: for guardians, other heirs or a date.
+ * - `unmatched`: backups without a sentence exist under the name, and open only once guardians have matched them to this claim.
  * - `locked`: a backup would open, but its guesses are used up.
  * - `stopped`: nothing opens under this claim unless guardians sign something new.
  * - `lost`: too few guardians hold the backup intact.
@@ -16,9 +17,21 @@ import { opensNow, type VersionStatus } from './readiness.js';
  * - `finished`: all that it can reach has moved to this device.
  * - `unknown`: it depends on guardians who did not respond, or cannot act at present.
  */
-export type ClaimOutlook = 'ready' | 'waiting' | 'locked' | 'stopped' | 'lost' | 'not-found' | 'finished' | 'unknown';
+export type ClaimOutlook =
+  | 'ready'
+  | 'waiting'
+  | 'unmatched'
+  | 'locked'
+  | 'stopped'
+  | 'lost'
+  | 'not-found'
+  | 'finished'
+  | 'unknown';
 
-interface Report extends Pick<ClaimSummary, 'status' | 'heirs' | 'unavailable' | 'dispute' | 'unconfirmedNames'> {
+interface Report extends Pick<
+  ClaimSummary,
+  'status' | 'heirs' | 'unavailable' | 'dispute' | 'unconfirmedNames' | 'hasUnmatched'
+> {
   readonly backups: readonly {
     readonly backupId: string;
     readonly manifestId: string;
@@ -46,6 +59,7 @@ export function outlookOf(
   if (open.some(({ guessesLeft, manifestId }) => guessesLeft > 0 || resumable.includes(manifestId))) return 'ready';
   if (backups.some((each) => each.status === 'unknown')) return 'unknown';
   if (status === 'open' || isLifted || isAnyPending(report)) return 'waiting';
+  if (report.hasUnmatched === true) return 'unmatched';
 
   // Guardians list nothing before the federation's delay, except a backup that needs a new claim.
   if (!report.isListed && unavailable.length === 0) return 'waiting';
@@ -76,6 +90,8 @@ function isAnyPending({ backups, wills = [], heirs, unconfirmedNames }: Report):
 /** Whether the silent guardians could be the missing holders of a backup that too few others offer intact. */
 function isLeftToSilent({ backups, heirs }: Report, responses: Responses, size: FederationSize): boolean {
   const silent = size.guardians - responses.size;
+  const unmatched = [...responses.values()].filter(({ hasUnmatched }) => hasUnmatched === true).length;
+  if (unmatched > 0 && unmatched + silent >= believedCount(size)) return true;
   const known = new Set([...backups, ...(heirs ?? [])].map(({ backupId }) => backupId));
   const offers = [...responses.values()].flatMap((response) => [
     ...new Set<string>([

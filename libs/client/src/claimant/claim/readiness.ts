@@ -15,7 +15,7 @@ export const opensNow = ({ status }: { readonly status: VersionStatus }): boolea
 export const believedCount = (size: FederationSize): number => Math.min(size.recoverThreshold, size.rejectionsToClose);
 
 type View = Pick<ReportedBackup, 'status' | 'refusal' | 'hasDamagedParts' | 'lacksPayload'>;
-type Response = Pick<VerifiedClaimResponse, 'hasRecordGap' | 'isListed' | 'heirs'>;
+type Response = Pick<VerifiedClaimResponse, 'hasRecordGap' | 'isListed' | 'heirs' | 'hasUnmatched'>;
 type Answer = 'serves' | 'waits' | 'vetoed' | 'expired' | 'lacks' | 'unknown';
 
 /** Any other refusal is a condition that is not met yet. */
@@ -29,9 +29,9 @@ const ANSWERS = new Map<string, Answer>([
   ['FEDERATION_FROZEN', 'unknown'],
 ]);
 
-function answerOf(view: View | undefined, { hasRecordGap, isListed, heirs }: Response): Answer {
-  // Heirs are shown a version only once its own wait is over.
-  if (view === undefined) return isListed === true && heirs === undefined ? 'lacks' : 'waits';
+function answerOf(view: View | undefined, { hasRecordGap, isListed, heirs, hasUnmatched }: Response): Answer {
+  // Heirs are shown a version only once its own wait is over. A guardian that lacks a match may yet get it.
+  if (view === undefined) return isListed === true && heirs === undefined && hasUnmatched !== true ? 'lacks' : 'waits';
   if (view.status === 'vetoed') return 'vetoed';
   if (view.refusal === undefined) return view.status === 'waiting' ? 'waits' : 'serves';
   const answer = ANSWERS.get(view.refusal) ?? 'waits';

@@ -2,10 +2,12 @@
 import { isReached } from '@wardkeep/protocol/internal';
 import { federationTime } from '../../core/clock-correction.js';
 import { readState, type ClientContext, type DeviceState, type StoredClaim } from '../../core/index.js';
+import { isDoubted } from '../../owner/doubted.js';
 import { isRenewed } from '../recovery/is-renewed.js';
 import { willsIn } from '../wills/will-status.js';
 import type { VerifiedClaimResponse } from './claim-response.js';
 import type { OpenedClaim } from './claim-session.js';
+import { hasUnmatchedIn } from './doubt.js';
 import { takeOversOf } from './erased-secrets.js';
 import type { AgreedBackup, QueriedClaim } from './query-claim.js';
 import { idsOfNewKeys, mayBeWanted, restoredEarlier, withEarlierWills } from './restore-progress.js';
@@ -14,7 +16,7 @@ import { unreportedVersions } from './unreported-versions.js';
 
 /**
  * What a claim can still bring. `optional` items are no task, but she may yet choose them: those that were deleted
- * before the claim, and those that an earlier recovery has brought to this device.
+ * before the claim, those that await a match, and those that an earlier recovery has brought to this device.
  */
 type Remainder = 'nothing' | 'optional' | 'wanted' | 'unknown';
 
@@ -23,7 +25,7 @@ type Queried = Pick<QueriedClaim, 'responses' | 'backups'>;
 
 const idOf = ({ manifest }: Pick<AgreedBackup, 'manifest'>): string => manifest.body.header.backupId;
 
-/** Whether a recovery has brought something, and she has saved each backup that it took over, and renewed or deleted it. */
+/** Whether a recovery has brought something, and she has saved each backup that it took over, and renewed or deleted it unless it is doubted. */
 export const isSettled = ({ backups }: DeviceState, claim: StoredClaim): boolean =>
   claim.takeOvers.length + (claim.wills?.stored.length ?? 0) > 0 &&
   takeOversOf(claim).every(
@@ -32,7 +34,7 @@ export const isSettled = ({ backups }: DeviceState, claim: StoredClaim): boolean
         (backup) =>
           backup.backupId === backupId &&
           backup.ownerKey === newOwnerKey &&
-          (isRenewed(backup) || backup.endsAt !== undefined),
+          (isRenewed(backup) || isDoubted(backup) || backup.endsAt !== undefined),
       ) && claim.attempts.some((guess) => guess.manifestId === manifestId && guess.isSaved),
   );
 
@@ -57,7 +59,9 @@ export async function findRemainder(
   const agreeThat = (holds: (id: string) => boolean): boolean =>
     federation.config.size.hasApprovalQuorum(lists.flatMap(({ index, ids }) => (ids.every(holds) ? [index] : [])));
   if (!agreeThat(() => true)) return 'unknown';
-  if (agreeThat(() => false)) return 'nothing';
+  // An unmatched backup is hers or a namesake's, and only this claim's keys let guardians still match it.
+  const hasUnmatched = hasUnmatchedIn(queried.responses, federation.config.size);
+  if (agreeThat(() => false)) return hasUnmatched ? 'optional' : 'nothing';
   const optional = await findOptionalIds(context, state, claim, queried);
   return agreeThat((id) => optional.includes(id)) ? 'optional' : 'wanted';
 }

@@ -6,8 +6,10 @@ import {
   recoveryDeadline,
   type FederationSize,
   type ParsedStatement,
+  type SeedDoubt,
 } from '@wardkeep/protocol/internal';
 import type { DeviceState, Dispute, StoredClaim } from '../../core/index.js';
+import { isDoubted } from '../../owner/doubted.js';
 import type { ClaimedWill } from '../wills/will-status.js';
 import type { ClaimSummary } from './claim-summary.js';
 import { isRecovery, takeOversOf, uninstalledKeys } from './erased-secrets.js';
@@ -31,14 +33,16 @@ export interface RestoreItem {
   readonly status: 'restored' | 'ready' | 'waiting' | 'vetoed' | 'locked' | 'expired' | 'unknown';
   /** Set if it is `vetoed` although the owner is not known to have vetoed. */
   readonly dispute?: Dispute;
-  /** Whether it is restored, rotated and saved, so that there is no reason to open it again. */
+  /** Set if someone else may have chosen its seeds. It is opened only if she chooses it, and never rotated. */
+  readonly doubt?: SeedDoubt;
+  /** Whether it is restored, rotated unless doubted, and saved, so that there is no reason to open it again. */
   readonly isFinished: boolean;
   readonly releasableAt: number | null;
   /** After this time it needs a new claim. Absent while approvals are missing. */
   readonly expiresAt?: number;
   /** Whether a text that opened another backup of the same key may be tried on it without asking. */
   readonly mayTryUnasked: boolean;
-  /** What a take-over signs again. Null if that depends on the version, or if t guardians do not agree. */
+  /** What a take-over signs again. Null if it is doubted, if that depends on the version, or if t guardians do not agree. */
   readonly conditions: ParsedStatement<'policy'>['body']['paths'] | null;
 }
 
@@ -65,6 +69,7 @@ interface ListedVersion {
   readonly dispute?: Dispute;
   readonly releasableAt: number | null;
   readonly guessesLeft: number;
+  readonly doubt?: SeedDoubt;
   readonly deletedAt?: number;
   readonly isDeletionVoid?: true;
 }
@@ -182,12 +187,14 @@ export function restoreItems(
     const taken = takeOversOf(claim).find((each) => each.backupId === backupId);
     const ids = new Set([taken?.manifestId, ...versions.map(({ manifestId }) => manifestId)]);
     const guesses = claim.attempts.filter(({ manifestId }) => ids.has(manifestId));
-    const isRotated = state.backups.every((each) => each.backupId !== backupId || each.receipts.length > 0);
+    const isRotated = state.backups.every(
+      (each) => each.backupId !== backupId || each.receipts.length > 0 || isDoubted(each),
+    );
     const isFinished =
       taken === undefined
         ? earlierIds.has(backupId)
         : restored.has(backupId) && isRotated && guesses.some(({ isSaved }) => isSaved);
-    const { deletedAt, isDeletionVoid, dispute } = newest;
+    const { deletedAt, isDeletionVoid, dispute, doubt } = newest;
     const isExpired = unavailable.some((each) => each.backupId === backupId && each.reason === 'expired');
     const status = isExpired
       ? 'expired'
@@ -204,12 +211,18 @@ export function restoreItems(
       ...(status === 'vetoed' && dispute && { dispute }),
       ...(deletedAt !== undefined && { deletedAt }),
       ...(isDeletionVoid && { isDeletionVoid }),
+      ...(doubt && { doubt }),
       isFinished,
       releasableAt: newest.releasableAt,
       ...(newest.releasableAt !== null && { expiresAt: recoveryDeadline({ delayEndsAt }, newest.releasableAt) }),
       mayTryUnasked:
-        !isFinished && canSpareGuess && older.length === 0 && status === 'ready' && deletedAt === undefined,
-      conditions: older.length === 0 ? (policy?.body.paths ?? null) : null,
+        !isFinished &&
+        canSpareGuess &&
+        older.length === 0 &&
+        status === 'ready' &&
+        deletedAt === undefined &&
+        doubt === undefined,
+      conditions: older.length === 0 && doubt === undefined ? (policy?.body.paths ?? null) : null,
     };
     return [item];
   });
@@ -266,10 +279,13 @@ export function restoreProgress(
  * federation's delay, and a response without `wills` confirms nothing.
  */
 function isNothingLeft(held: ReadonlySet<string>, { responses, size, askedAt }: Responses): boolean {
-  const confirming = [...responses].filter(([, { status, delayEndsAt, backups, wills, unavailable = [] }]) => {
-    if (wills === undefined || !isReached(delayEndsAt, askedAt) || isClosedStatus(status)) return false;
-    const others = [...wills, ...unavailable.filter(({ reason }) => reason !== 'left-behind')];
-    return [...backups.map(idOf), ...others.map(({ backupId }) => backupId)].every((id) => held.has(id));
-  });
+  const confirming = [...responses].filter(
+    ([, { status, delayEndsAt, backups, wills, unavailable = [], hasUnmatched }]) => {
+      if (wills === undefined || hasUnmatched === true || !isReached(delayEndsAt, askedAt) || isClosedStatus(status))
+        return false;
+      const others = [...wills, ...unavailable.filter(({ reason }) => reason !== 'left-behind')];
+      return [...backups.map(idOf), ...others.map(({ backupId }) => backupId)].every((id) => held.has(id));
+    },
+  );
   return size.hasApprovalQuorum(confirming.map(([index]) => index));
 }

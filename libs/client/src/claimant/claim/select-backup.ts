@@ -1,6 +1,12 @@
 /** Selects the backup to recover when guardians list several. */
-import type { FederationSize } from '@wardkeep/protocol/internal';
-import { median, type ClaimableVersion } from '../../core/index.js';
+import {
+  claimedPath,
+  isWordless,
+  parseEnvelopeOf,
+  type FederationSize,
+  type PathHeader,
+} from '@wardkeep/protocol/internal';
+import { median, type ClaimableVersion, type StoredClaim } from '../../core/index.js';
 import type { HeirsBackupStatus } from './heirs-status.js';
 import type { AgreedBackup } from './query-claim.js';
 
@@ -54,6 +60,30 @@ export function withoutExpired(
     ({ manifest, views }) =>
       !expired.has(manifest.body.header.backupId) || [...views.values()].some(({ status }) => status !== 'waiting'),
   );
+}
+
+/** The unlock method of the path that a claim opens; null if the version lacks that path. */
+export function unlockOf({ claim }: Pick<StoredClaim, 'claim'>, backup: AgreedBackup): PathHeader['unlock'] | null {
+  const { paths } = headerOf(backup);
+  const path = claimedPath(parseEnvelopeOf(claim, 'claim').body.kind, paths);
+  return path === null ? null : (paths[path]?.unlock ?? null);
+}
+
+/**
+ * Keeps the backups that need words if the caller has given some, and otherwise those that need none. A backup that someone has
+ * planted under her name then cannot take the place of the one for which she typed her sentence.
+ */
+export function preferFitting(
+  claim: Pick<StoredClaim, 'claim'>,
+  backups: readonly AgreedBackup[],
+  hasWords: boolean,
+): readonly AgreedBackup[] {
+  const fits = (backup: AgreedBackup): boolean => {
+    const unlock = unlockOf(claim, backup);
+    return unlock !== null && isWordless(unlock) !== hasWords && backup.status !== 'vetoed';
+  };
+  const ids = new Set(backups.filter(fits).map((each) => headerOf(each).backupId));
+  return ids.size === 0 ? backups : backups.filter((each) => ids.has(headerOf(each).backupId));
 }
 
 /**

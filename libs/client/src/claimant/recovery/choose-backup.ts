@@ -6,14 +6,24 @@ import type { OpenedClaim } from '../claim/claim-session.js';
 import { heirsIn } from '../claim/heirs-status.js';
 import type { AgreedBackup, QueriedClaim } from '../claim/query-claim.js';
 import { preferOwn } from '../claim/restore-progress.js';
-import { describeVersion, selectBackup, withoutExpired } from '../claim/select-backup.js';
+import { describeVersion, preferFitting, selectBackup, withoutExpired } from '../claim/select-backup.js';
 import { unavailableError } from '../claim/unavailable.js';
 
-export function chooseBackup(claim: OpenedClaim, queried: QueriedClaim, wanted: string | undefined): AgreedBackup {
+/** @param hasWords - whether the caller has given a text */
+export function chooseBackup(
+  claim: OpenedClaim,
+  queried: QueriedClaim,
+  wanted: string | undefined,
+  hasWords: boolean,
+): AgreedBackup {
   const { responses, outcomes } = queried;
   const backups =
     wanted === undefined
-      ? withoutExpired(preferOwn(claim.stored, queried.backups), heirsIn(responses, claim.federation.config))
+      ? preferFitting(
+          claim.stored,
+          withoutExpired(preferOwn(claim.stored, queried.backups), heirsIn(responses, claim.federation.config)),
+          hasWords,
+        )
       : queried.backups;
   const selected = selectBackup(backups, wanted);
   if (selected.length > 1) throw new SeveralVersionsError(selected.map((version) => describeVersion(version, backups)));
@@ -31,17 +41,25 @@ export function chooseBackup(claim: OpenedClaim, queried: QueriedClaim, wanted: 
     heirs,
     unavailable = [],
     awaitedGuardians,
+    hasUnmatched,
   } = report;
   if (isClosedStatus(status)) throw new ClaimClosedError(status, status === 'vetoed' ? report.dispute : undefined);
-  const hasOthers = backups.length > 0 || (heirs ?? []).length > 0;
+  const hasOthers = hasUnmatched === true || backups.length > 0 || (heirs ?? []).length > 0;
   const lost = unavailable.find(({ backupId }) => backupId === wanted) ?? (hasOthers ? undefined : unavailable[0]);
   if (lost !== undefined) throw unavailableError(lost.reason);
   const approvals = approvers.length;
   const isOver = backups.length > 0 || (heirs === null && report.isListed);
   const awaited = awaitedGuardians && { awaitedGuardians };
-  const standing = { approvals, approvalsNeeded, delayEndsAt, ...(heirs === null ? {} : { heirs }), ...awaited };
+  const standing = {
+    approvals,
+    approvalsNeeded,
+    delayEndsAt,
+    ...(heirs === null ? {} : { heirs }),
+    ...awaited,
+    ...(hasUnmatched && { hasUnmatched }),
+  };
   const blocked = heirs?.find(({ backupId }) => backupId === wanted);
   if (blocked !== undefined) throw new NotApprovedError({ ...standing, heirs: [blocked] });
-  if (approvals < approvalsNeeded || !isOver) throw new NotApprovedError(standing);
+  if (approvals < approvalsNeeded || !isOver || hasUnmatched) throw new NotApprovedError(standing);
   throw new InputError('BACKUP_NOT_FOUND', 'there is no such backup under the claimed identity');
 }

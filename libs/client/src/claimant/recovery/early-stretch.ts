@@ -1,11 +1,17 @@
 /** Runs a recovery's Argon2id during its query, with the salt that the last status check showed (docs/adr/devices.md). */
-import { claimedPath, parseEnvelopeOf, wipeStretched, type StretchedMemorable } from '@wardkeep/protocol/internal';
+import {
+  claimedPath,
+  isWordless,
+  parseEnvelopeOf,
+  wipeStretched,
+  type StretchedMemorable,
+} from '@wardkeep/protocol/internal';
 import type { ClientContext, DeviceStore } from '../../core/index.js';
 import { textsToTry } from '../../secrets/secret-phrase.js';
 import type { OpenedClaim } from '../claim/claim-session.js';
 import type { AgreedBackup } from '../claim/query-claim.js';
 import { preferOwn } from '../claim/restore-progress.js';
-import { selectBackup } from '../claim/select-backup.js';
+import { preferFitting, selectBackup } from '../claim/select-backup.js';
 import { stretchText } from './guess.js';
 
 /** Only a prediction: the recovery's own query decides which backup is opened. */
@@ -31,14 +37,15 @@ export function stretchEarly(
 ): EarlyStretch | null {
   const listed = lastListed.get(store);
   if (listed?.claimId !== claimId || typed === null) return null;
-  const backups = wanted === undefined ? preferOwn(stored, listed.backups) : listed.backups;
+  const backups =
+    wanted === undefined ? preferFitting(stored, preferOwn(stored, listed.backups), true) : listed.backups;
   const [expected, other] = selectBackup(backups, wanted);
   if (expected === undefined || other !== undefined) return null;
   if (expected.status !== 'releasable') return null;
   const { paths } = expected.manifest.body.header;
   const path = claimedPath(parseEnvelopeOf(stored.claim, 'claim').body.kind, paths);
   const header = path === null ? undefined : paths[path];
-  if (header === undefined || header.unlock === 'quorum') return null;
+  if (header === undefined || isWordless(header.unlock)) return null;
   const [form] = textsToTry(header.unlock, typed);
   const stretching = stretchText(form, header);
   // A failure matters only to a caller that takes the result, and gets it there.

@@ -52,26 +52,42 @@ export async function storeTakeOver(
     bundlePlanKey,
   };
   await changeState(context, (state) =>
-    // A repeated recovery must not put the released version back in place of a later one.
-    !isUnconfirmed(state, key, backupId)
-      ? state
-      : {
-          // Nothing that the replaced key has signed can be sent any more.
-          ...withoutActs(state, findActs(state, { backupId })),
-          claims: erase(state).claims.map((claim) => ({
-            ...claim,
-            takeOvers: claim.takeOvers.map((each) =>
-              each.backupId === backupId ? { backupId, seed: each.seed, statement: each.statement } : each,
+    withDoubt(
+      // A repeated recovery must not put the released version back in place of a later one.
+      !isUnconfirmed(state, key, backupId)
+        ? state
+        : {
+            // Nothing that the replaced key has signed can be sent any more.
+            ...withoutActs(state, findActs(state, { backupId })),
+            claims: erase(state).claims.map((claim) => ({
+              ...claim,
+              takeOvers: claim.takeOvers.map((each) =>
+                each.backupId === backupId
+                  ? { backupId, seed: each.seed, statement: each.statement, ...(each.doubt && { doubt: each.doubt }) }
+                  : each,
+              ),
+            })),
+            owners: state.owners.some((old) => old.key === key) ? state.owners : [...state.owners, owner],
+            backups: withEntry(
+              state.backups,
+              { ...taken, ...recoveredNames(state, claimOf(state, backupId), owner.createdAt) },
+              (old) => old.backupId === backupId,
             ),
-          })),
-          owners: state.owners.some((old) => old.key === key) ? state.owners : [...state.owners, owner],
-          backups: withEntry(
-            state.backups,
-            { ...taken, ...recoveredNames(state, claimOf(state, backupId), owner.createdAt) },
-            (old) => old.backupId === backupId,
-          ),
-          // A renewal by the replaced key can no longer be committed.
-          enrolments: state.enrolments.filter((old) => old.backupId !== backupId),
-        },
+            // A renewal by the replaced key can no longer be committed.
+            enrolments: state.enrolments.filter((old) => old.backupId !== backupId),
+          },
+      backupId,
+    ),
   );
+}
+
+/** A doubt may also arise between a take-over and its rotation, as when guardians match a second key's backup. */
+function withDoubt(state: DeviceState, backupId: string): DeviceState {
+  const doubt = claimOf(state, backupId)?.takeOvers.find((each) => each.backupId === backupId)?.doubt;
+  if (doubt === undefined) return state;
+  return {
+    ...state,
+    backups: state.backups.map((each) => (each.backupId === backupId ? { ...each, doubt } : each)),
+    enrolments: state.enrolments.filter((each) => each.backupId !== backupId),
+  };
 }

@@ -2,10 +2,12 @@
 import { generateSigningKeyPair, signingKeyPairFromSeed, type SecretBytes } from '@wardkeep/crypto/internal';
 import {
   buildOwnerKey,
+  identityInputOf,
   parseEnvelopeOf,
   parseLookupId,
   type BackupId,
   type BackupSecret,
+  type SeedDoubt,
   type SigningKeyText,
   publicKeyText,
 } from '@wardkeep/protocol/internal';
@@ -19,6 +21,7 @@ import {
   readState,
   summarizeOutcomes,
   TooFewGuardiansError,
+  withEntry,
   type StoredBackup,
   type ClientContext,
   type DeviceState,
@@ -46,7 +49,7 @@ import { commitRenewal, type NewVersionRequest } from '../../owner/changes/commi
 /**
  * The ownership of a backup after its recovery.
  * - `rotated`: it has a new owner key, and new shards and keys, because one device has seen all the old ones.
- * - `installed`: it has a new owner key, and the old device has lost its rights.
+ * - `installed`: it has a new owner key, and the old device has lost its rights. A backup with a `doubt` stays so.
  * - `unchanged`: no take-over was requested, or it failed with `error`. Recovering again retries it. If the error
  *   `isPending`, guardians may have accepted it all the same, and the next `claimStatus` or `checkUp` stores the backup.
  */
@@ -83,8 +86,9 @@ interface TakeOverInput extends OwnChoice {
   /** All backups that guardians list for the claim. */
   readonly listed: readonly AgreedBackup[];
   readonly secrets: readonly BackupSecret[];
-  /** The memorable information as typed; the new version keeps it. */
+  /** The memorable information as typed, which the new version keeps; null if the backup is locked by a name. */
   readonly memorable: string | null;
+  readonly doubt: SeedDoubt | undefined;
   /** Decrypts the former owner's plan. */
   readonly planKey: SecretBytes;
   /** The phrase of the inheritance path; the new version keeps it. */
@@ -107,6 +111,8 @@ export async function settleOwnership(
     const ofVersions = await listUnconfirmed(correct, wanted);
     if (ofVersions !== null) return { status: 'unchanged', conditions: ofVersions, error: conditionsUnconfirmed() };
     installed = await installOwnerKey(context, correct, wanted);
+    // Her new seed needs this key to enrol without an invite, but nothing of a doubted version is signed again.
+    if (wanted.doubt !== undefined) return { status: 'installed', installed };
     const taken = await openOwnBackup(context, installed.backupId, claim.federation.federationId);
     // Rotating again would replace what the owner has stored since with the secrets of the released version.
     if (isRenewed(taken.stored)) return { status: 'rotated', installed };
@@ -161,11 +167,13 @@ async function renewRecovered(
   // The default would leave the backup to anyone with the phrase. An older version's heirs were removed by the lost one.
   if (hasHeirs && inheritance === undefined && !isOlder(backup))
     throw new InputError('INPUT_INVALID', 'guardians reported no conditions for heirs: renew the backup and set them');
+  const { sent } = claim.stored;
   const request: NewVersionRequest = {
     federationId,
     backupId,
-    identity: parseLookupId(claim.lookupId.reveal()),
-    memorable,
+    ...(memorable === null && sent !== undefined
+      ? { identity: identityInputOf(sent.identity), lock: 'name' }
+      : { identity: parseLookupId(claim.lookupId.reveal()), memorable }),
     secrets,
     inheritance: hasHeirs && inheritance !== undefined ? { phrase, policy: inheritance } : null,
     // The backup already holds these shares, so its owner has accepted any conflict.
@@ -187,7 +195,7 @@ async function installOwnerKey(
   correct: CorrectGuess,
   wanted: TakeOverInput,
 ): Promise<InstalledOwnerKey> {
-  const { releases, planKey } = wanted;
+  const { releases, planKey, doubt } = wanted;
   const { claim, backup } = correct.guess;
   const { federation } = claim;
   const { backupId } = backup.manifest.body.header;
@@ -204,8 +212,9 @@ async function installOwnerKey(
       [],
     );
   }
-  const contents = await contentsOf(backupId, claim.lookupId.reveal(), wanted.secrets, correct.keys.claimKey);
-  const { seed, statement } = await prepare(context, correct, backupId, { planKey, contents });
+  const claimKey = wanted.memorable === null ? null : correct.keys.claimKey;
+  const contents = await contentsOf(backupId, claim.lookupId.reveal(), wanted.secrets, claimKey);
+  const { seed, statement } = await prepare(context, correct, backupId, { planKey, contents, doubt });
   const { outcomes } = await withProgress(context, 'install-owner-key', () =>
     submitStatements(context, federation, [...releases, statement], {
       need: ({ recoverThreshold }) => recoverThreshold,
@@ -227,7 +236,7 @@ async function prepare(
   context: ClientContext,
   correct: CorrectGuess,
   backupId: BackupId,
-  { planKey, contents }: Pick<TakeOverInput, 'planKey'> & Pick<StoredBackup, 'contents'>,
+  { planKey, contents, doubt }: Pick<TakeOverInput, 'planKey' | 'doubt'> & Pick<StoredBackup, 'contents'>,
 ) {
   const { claim, path, backup } = correct.guess;
   // All items of a claim get one key, so that they keep one owner.
@@ -248,8 +257,12 @@ async function prepare(
     federationTime(context, claim.federation),
   ).text;
   const entry = { backupId, seed: key.seed(), statement, bundlePlanKey: planKey, contents };
-  const stored = await changeClaim(context, claim.claimId, (old) =>
-    old.takeOvers.some((each) => each.backupId === backupId) ? old : { ...old, takeOvers: [...old.takeOvers, entry] },
-  );
+  const stored = await changeClaim(context, claim.claimId, (old) => {
+    const isIt = (each: { readonly backupId: BackupId }): boolean => each.backupId === backupId;
+    return {
+      ...old,
+      takeOvers: withEntry(old.takeOvers, { ...(old.takeOvers.find(isIt) ?? entry), ...(doubt && { doubt }) }, isIt),
+    };
+  });
   return stored.takeOvers.find((each) => each.backupId === backupId) ?? entry;
 }

@@ -12,6 +12,7 @@ import {
   perGuardian,
   pointField,
   sealedField,
+  SEED_DOUBTS,
   statementIdField,
   timestampField,
   typedIdentity,
@@ -45,6 +46,8 @@ const takeOverState = z.strictObject({
   bundlePlanKey: secretField(32).optional(),
   /** The opened version's labels and check values. They move with the plan key. */
   contents: contentsState.optional(),
+  /** The doubt about the opened version. The backup gets it when the take-over is confirmed. */
+  doubt: z.enum(SEED_DOUBTS).optional(),
 });
 
 /** An encrypted evidence document. */

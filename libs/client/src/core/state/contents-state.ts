@@ -9,7 +9,7 @@ const secretState = z.strictObject({
   kind: z.string(),
   /** Anyone who has the device can test this, so only a valid seed, private key or wallet has one. */
   check: checkField.optional(),
-  /** Testing this takes a right rehearsal. Missing if the version has no recovery path. */
+  /** Testing this takes a right rehearsal. Missing if the version has no memorable information. */
   keyedCheck: checkField.optional(),
   /** For a wallet: its federations and guardians, whichever invites name them. */
   inviteSummary: checkField.optional(),

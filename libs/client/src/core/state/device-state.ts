@@ -7,6 +7,7 @@ import {
   signingKeyField,
   statementIdField,
   timestampField,
+  typedIdentity,
 } from '@wardkeep/protocol/internal';
 import { EARLY_FORMAT_GUIDE, isEarlyDeviceState } from '@wardkeep/protocol/internal/early-format';
 import * as z from 'zod';
@@ -51,6 +52,8 @@ const federationState = z.strictObject({
     .optional(),
   /** Enrolment token of the invite, if it had one. */
   token: secretField(16).nullable(),
+  /** The member whom that invite names, if it was a slip. */
+  slipOwner: typedIdentity.optional(),
 });
 export type FederationState = z.output<typeof federationState>;
 
@@ -118,7 +121,7 @@ export async function parseDeviceState(text: string): Promise<DeviceState> {
     const todo = `ask the guardians for exports and open the backups by emergency recovery (${EARLY_FORMAT_GUIDE})`;
     throw new InputError('STATE_EARLY_FORMAT', `device state is in the early format: ${todo}`);
   }
-  // Version 6 only added optional members.
+  // Versions 6 and 7 only added optional members.
   if (version >= 5) return parseStored(deviceState, members);
   const fourth =
     version === 4 ? members : migrateToVersion4(version === 3 ? members : await migrateToVersion3(members));

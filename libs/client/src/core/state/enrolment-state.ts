@@ -8,6 +8,7 @@ import {
   LIMITS,
   perGuardian,
   sealedField,
+  SEED_DOUBTS,
   signingKeyField,
   timestampField,
   typedIdentity,
@@ -78,6 +79,8 @@ const signedVersion = {
   changeNumbers: changeNumbersState.optional(),
   /** The heirs whom she has set out to remove while the item had its present phrase. */
   formerHeirs: z.array(typedIdentity).optional(),
+  /** For a version that is locked by a name: what guardians can match it on, besides her contact. `kit-due` is a kit that she has yet to save. */
+  ground: z.enum(['slip', 'kit', 'kit-due']).optional(),
 };
 
 /** A committed backup that this device owns. */
@@ -94,6 +97,10 @@ export const backupState = z.strictObject({
   removedElsewhere: z.array(typedIdentity).optional(),
   /** Time at which a requested deletion takes effect. */
   endsAt: timestampField.optional(),
+  /** Set if it was recovered with a doubt. The device then signs neither its secrets nor its conditions again. */
+  doubt: z.enum(SEED_DOUBTS).optional(),
+  /** Set once she has said that a doubted backup is someone else's. */
+  isDisowned: z.literal(true).optional(),
   /** For a will that was taken over unopened: the key that decrypts the former owner key's plan. */
   formerContentKey: secretField(32).optional(),
   /** Between a recovery and the renewal: the plan key in the version's bundle, which is still the former owner key's. */

@@ -4,6 +4,7 @@ import { parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import { readState, type ClientContext, type GuardianOutcome } from '../../core/index.js';
 import { withPendingPolicy } from '../acts/pending-acts.js';
 import { amendPolicy, type PolicyChange } from '../change-policy.js';
+import { requireUndoubted } from '../doubted.js';
 import { requireChosen } from '../health/open-choice.js';
 import { requireStillOwn } from '../health/standing.js';
 import { fetchBackupReport, withNewest } from '../enrolment/latest-version.js';
@@ -29,6 +30,7 @@ export async function previewPolicyChange(context: ClientContext, change: Policy
   await cryptoReady();
   const { backupId, paths, plan } = change;
   const { federation, stored, owner } = await openOwnBackup(context, backupId, change.federationId);
+  requireUndoubted(stored);
   const report = await fetchBackupReport(context, federation, owner, stored);
   requireStillOwn(report.standing, stored);
   const state = await readState(context);

@@ -1,10 +1,18 @@
 /** Enrols the version that replaces a backup. */
 import { cryptoReady } from '@wardkeep/crypto/internal';
-import { parseEnvelopeOf, withOwnerContact, type BackupId, type Plan } from '@wardkeep/protocol/internal';
+import {
+  asksNamed,
+  LIMITS,
+  parseEnvelopeOf,
+  withOwnerContact,
+  type BackupId,
+  type Plan,
+} from '@wardkeep/protocol/internal';
 import { InputError, openFederation, readState, type ClientContext, type StoredBackup } from '../../core/index.js';
-import { withPendingPolicy } from '../acts/pending-acts.js';
+import { findActs, withPendingPolicy } from '../acts/pending-acts.js';
+import { requireUndoubted } from '../doubted.js';
 import { requireChosen } from '../health/open-choice.js';
-import { requireNotTakenOver } from '../health/standing.js';
+import { deletedError, requireNotTakenOver } from '../health/standing.js';
 import { enrolVersion, type EnrolRequest } from '../enrol.js';
 import { fetchBackupReport, withNewest } from '../enrolment/latest-version.js';
 import { nextNumbers } from '../enrolment/seal-version.js';
@@ -12,6 +20,8 @@ import { isSameBackup } from '../same-backup.js';
 import type { EnrolmentResult } from '../enrolment/stage-and-commit.js';
 import { type DeviceOwnerKey, getOwnerKey } from '../owner-key.js';
 import { readPlan } from '../read-policy.js';
+import { hasNameLock } from '../version-locks.js';
+import { notConfirmed } from './consent.js';
 
 /** Input to {@link commitRenewal}. */
 export interface NewVersionRequest extends EnrolRequest {
@@ -28,7 +38,7 @@ export interface NewVersionRequest extends EnrolRequest {
  *   it
  * @param source - where omitted settings come from; `stored` is for a recovery's own renewal, which asks about no claim
  * @throws InputError NOT_ENROLLED unless this device has the backup or a pending version of it
- * @throws InputError VAULT_SHARE_REPLACED, CONDITIONS_UNCONFIRMED
+ * @throws InputError VAULT_SHARE_REPLACED, CONDITIONS_UNCONFIRMED, SEED_DOUBTED
  * @throws as `enrol`
  */
 export async function commitRenewal(
@@ -44,12 +54,19 @@ export async function commitRenewal(
   const numbers = nextNumbers(state, federation, backupId);
   if (numbers === null) throw new InputError('NOT_ENROLLED', 'this device knows no such backup');
   const known = state.backups.find((backup) => isSameBackup(backup, { federationId, backupId }));
+  requireUndoubted(known);
   const key = known === undefined ? null : getOwnerKey(state, known);
   const report = known && key && source === 'newest' ? await fetchBackupReport(context, federation, key, known) : null;
   if (report !== null) requireNotTakenOver(report.standing);
   const latest = report?.latest ?? null;
   const newest = known && withPendingPolicy(state, withNewest(known, latest));
   if (report && newest) requireChosen(report, newest, federation.config.size);
+  if (request.isUnattended === true && newest) {
+    // Only the owner may drop her sentence, or undo a deletion.
+    if (!hasNameLock(newest)) throw notConfirmed();
+    const isDeleted = newest.endsAt !== undefined || findActs(state, { type: 'deletion', backupId }).length > 0;
+    if (isDeleted || report?.standing.status === 'deleted') throw deletedError();
+  }
   const kept = newest === undefined ? {} : await inheritedSettings(newest, key, request);
   const filled = { ...request, ...kept, label: request.label ?? known?.label };
   return enrolVersion(
@@ -65,7 +82,10 @@ function planFor({ plan, contact }: NewVersionRequest, previous: Plan | null): P
   return contact === undefined ? previous : withOwnerContact(previous, { contact });
 }
 
-/** Keeps the policy, plan and inheritance path that the request omits. An executor phrase must be given again. */
+/**
+ * Keeps the policy, plan and inheritance path that the request omits. An executor phrase must be given again, unless the new version
+ * is locked by a name. Named heirs then need none, and a path for anyone with the phrase goes. So does a delay that is too short.
+ */
 export async function inheritedSettings(
   known: StoredBackup,
   owner: DeviceOwnerKey | null,
@@ -74,14 +94,19 @@ export async function inheritedSettings(
   const { body } = parseEnvelopeOf(known.policy, 'policy');
   const plan = planFor(request, owner === null ? null : await readPlan(known, owner));
   const { inheritance } = parseEnvelopeOf(known.manifest, 'manifest').body.header.paths;
-  if (inheritance?.unlock === 'phrase' && request.inheritance === undefined)
+  const isByName = request.lock === 'name';
+  if (inheritance?.unlock === 'phrase' && request.inheritance === undefined && !isByName)
     throw new InputError(
       'INPUT_INVALID',
       'this backup has a phrase for heirs: give the phrase again, or remove the inheritance path',
     );
-  const left = inheritance === undefined ? undefined : { phrase: null, policy: body.paths.inheritance };
+  const forHeirs = body.paths.inheritance;
+  const isForAnyone = isByName && inheritance?.unlock === 'phrase' && !(forHeirs && asksNamed(forHeirs));
+  const left = inheritance === undefined || isForAnyone ? undefined : { phrase: null, policy: forHeirs };
+  const { delaySeconds = LIMITS.recoveryDelaySeconds, ...withoutDelay } = body.paths.recovery ?? {};
+  const isTooShort = isByName && !hasNameLock(known) && delaySeconds < LIMITS.recoveryDelaySeconds;
   return {
-    policy: request.policy ?? body.paths.recovery,
+    policy: request.policy ?? (isTooShort ? withoutDelay : body.paths.recovery),
     plan,
     inheritance: request.inheritance === undefined ? left : request.inheritance,
   };

@@ -4,10 +4,17 @@
  * Why the device cannot compare.
  * - `not-recorded`: this device has no record of the old value, as when another device saved it.
  * - `heirs-only`: the item has no memorable information, without which only seeds and keys can be compared.
+ * - `locked-by-name`: the same for a backup that is locked by a name.
  * - `other-memorable`: the request does not have the old version's memorable information.
  * - `used-up`, `unavailable`: no rehearsal is left, or the guardians did not hold one.
  */
-export type UnknownReason = 'not-recorded' | 'heirs-only' | 'other-memorable' | 'used-up' | 'unavailable';
+export type UnknownReason =
+  | 'not-recorded'
+  | 'heirs-only'
+  | 'locked-by-name'
+  | 'other-memorable'
+  | 'used-up'
+  | 'unavailable';
 
 /** One thing that a change alters, or may alter. */
 export interface Difference {
@@ -15,7 +22,8 @@ export interface Difference {
   readonly change: 'added' | 'tightened' | 'replaced' | 'dropped' | 'loosened' | 'unknown';
   /**
    * `contents` and `plan` stand for all secrets and all notes, if the device does not know the old ones. `renewal` is a
-   * pending one, and `deletion` is another device's, which a renewal undoes.
+   * pending one, and `deletion` is another device's, which a renewal undoes. `memorable` is `dropped` or `added` when the lock
+   * changes. Added words protect only a new seed, because guardians keep the earlier versions.
    */
   readonly subject:
     | 'contents'

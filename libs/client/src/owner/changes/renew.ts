@@ -4,6 +4,7 @@ import {
   DEFAULT_INHERITANCE,
   EMPTY_PLAN,
   findOwnerMail,
+  isLockedByName,
   parseEnvelopeOf,
   requireWholeName,
 } from '@wardkeep/protocol/internal';
@@ -16,6 +17,8 @@ import {
 } from '../../core/index.js';
 import { findActs, withPendingPolicy } from '../acts/pending-acts.js';
 import { changeOtherItems, type OtherItemsReached } from '../change-contact-for-owner.js';
+import { requireUndoubted } from '../doubted.js';
+import { recoveryLockOf } from '../enrolment/recovery-lock.js';
 import { requireChosen } from '../health/open-choice.js';
 import { isDeletedElsewhere, requireNotTakenOver } from '../health/standing.js';
 import { fetchBackupReport, withNewest } from '../enrolment/latest-version.js';
@@ -43,18 +46,23 @@ export type RenewRequest = NewVersionRequest;
 export interface RenewalResult extends EnrolmentResult {
   /** Set if the renewal has changed her warning address, which her other items then get too. */
   readonly otherItems?: OtherItemsReached;
+  /**
+   * Set if it has added memorable information to a backup that was locked by a name. Tell her that this protects only a new
+   * seed: guardians keep the earlier versions, and t of them can open those.
+   */
+  readonly protectsOnlyNewSeed?: true;
 }
 
 /**
  * Compares a renewal with the newest version. It tests the memorable information with `rehearse`, so guardians mail
  * the owner, and another text costs one of the version's three rehearsal guesses. If the memorable information is among
- * the differences, have the owner type it twice.
+ * the differences, have the owner type it twice. With `lock: 'name'`, before or after, nothing is rehearsed.
  *
  * @example
  * ```ts
  * const { differences } = await previewRenewal(context, { backupId, identity, secrets, memorable });
  * ```
- * @throws InputError NOT_JOINED, NOT_ENROLLED, INPUT_INVALID, VAULT_SHARE_REPLACED; ClaimOpenError
+ * @throws InputError NOT_JOINED, NOT_ENROLLED, INPUT_INVALID, VAULT_SHARE_REPLACED, SEED_DOUBTED; ClaimOpenError
  * @throws InputError SECRET_BROKEN as `enrol`, but never for a secret that the backup may already hold
  * @throws RefusedError OWNER_KEY_REPLACED; OWNER_KEY_OVERRIDDEN if guardians refuse the rehearsal with that code
  * @throws ProtocolError as `normalizeIdentity` and `normalizeMemorable`
@@ -73,6 +81,7 @@ export async function previewRenewal(context: ClientContext, request: RenewReque
  *
  * The owner must have agreed to the differences. Without `consent` it makes the preview itself, and continues only if
  * nothing can be lost. An omitted label, policy, plan or warning address is kept, even if another of her devices set it.
+ * A backup that is locked by a name needs `lock: 'name'` each time, and may be renewed with `isUnattended`.
  * A new address goes to her other items too. For new memorable information or a new phrase, see `listUnfinishedChanges`.
  *
  * @example
@@ -90,12 +99,18 @@ export async function renew(
 ): Promise<RenewalResult> {
   const renewal = await prepareRenewal(context, request);
   const isNewMemorable = await requireConsent(context, renewal, consent);
-  const result = await commitRenewal(context, { ...renewal.request, isNewMemorable });
   const { stored, old, policy } = renewal;
+  const addsWords = isLockedByName(old) && typeof request.memorable === 'string';
+  const result = {
+    ...(await commitRenewal(context, { ...renewal.request, isNewMemorable })),
+    ...(addsWords && { protectsOnlyNewSeed: true as const }),
+  };
   const [before, after] = [old.knownPlan ?? EMPTY_PLAN, policy.plan ?? EMPTY_PLAN];
   const mail = findOwnerMail(after);
   const sharesAddress = ({ keptMail }: StoredBackup): boolean => keptMail === undefined;
   if (mail === null || mail === findOwnerMail(before) || !sharesAddress(stored)) return result;
+  // A change of her other items would be a sign of life.
+  if (request.isUnattended === true) return result;
   const change = { mail, language: after.owner.language };
   return { ...result, otherItems: await changeOtherItems(context, { stored, before }, sharesAddress, change) };
 }
@@ -118,9 +133,11 @@ type Renewal = Awaited<ReturnType<typeof prepareRenewal>>;
 /** Finds the version that a renewal replaces, and fills in what the request omits. */
 async function prepareRenewal(context: ClientContext, asked: RenewRequest) {
   await cryptoReady();
-  const { backupId, despite, identity, memorable } = asked;
+  const { backupId, despite, identity, memorable, lock } = asked;
   const { federation, stored, owner } = await openOwnBackup(context, backupId, asked.federationId);
   const { federationId } = federation;
+  requireUndoubted(stored);
+  recoveryLockOf(asked, context.clock.now());
   const { secrets } = await nameVaultShares(context, asked.secrets, { federationId, backupId, despite });
   const report = await fetchBackupReport(context, federation, owner, stored);
   const { latest, standing } = report;
@@ -150,7 +167,7 @@ async function prepareRenewal(context: ClientContext, asked: RenewRequest) {
   const request = { ...asked, ...kept, inheritance, label };
   const policy = policyOf(request, inheritance?.policy, old.policy.number + 1);
   const replaces = [newest.manifest, newest.policy, old.isDeleted];
-  const change = { replaces, identity, memorable, secrets, phrase: heirs?.phrase, policy };
+  const change = { replaces, identity, memorable, lock, secrets, phrase: heirs?.phrase, policy };
   const consentFor = (isNewMemorable: boolean): string => consentTo(context, { ...change, isNewMemorable });
   return { federation, stored, old, request, secrets, policy, consentFor };
 }
@@ -169,7 +186,7 @@ async function compareRenewal(context: ClientContext, renewal: Renewal): Promise
     ...(old.isDeleted ? [{ change: 'dropped', subject: 'deletion' } as const] : []),
     ...(held === undefined ? [notRecorded('contents')] : compareSecrets(held, described, reason ?? 'not-recorded')),
     ...identity,
-    ...(request.memorable === null ? [] : compareMemorable(reason)),
+    ...compareLocks(renewal, reason),
     ...phrase,
     ...comparePolicies(old.knownPolicy, old.knownPlan, policy, federation),
   ];
@@ -202,9 +219,12 @@ async function comparePhrase(context: ClientContext, { old, request }: Renewal):
 }
 
 /** @param reason - null after a right rehearsal */
-function compareMemorable(reason: UnknownReason | null): Difference[] {
-  if (reason === null || reason === 'heirs-only') return [];
+function compareLocks({ old, request }: Renewal, reason: UnknownReason | null): Difference[] {
   const subject = 'memorable';
+  if (request.lock === 'name')
+    return old.paths.recovery?.unlock === 'memorable' ? [{ change: 'dropped', subject }] : [];
+  if (request.memorable === null || reason === null || reason === 'heirs-only') return [];
+  if (reason === 'locked-by-name') return [{ change: 'added', subject }];
   return [reason === 'other-memorable' ? { change: 'replaced', subject } : { change: 'unknown', subject, reason }];
 }
 
@@ -212,6 +232,7 @@ function compareMemorable(reason: UnknownReason | null): Difference[] {
 async function rehearseRenewal(context: ClientContext, { old, request }: Renewal): Promise<SigningKey | UnknownReason> {
   const { backupId, federationId, memorable, isNewMemorable } = request;
   if (old.paths.recovery === undefined) return 'heirs-only';
+  if (isLockedByName(old)) return 'locked-by-name';
   if (typeof memorable !== 'string' || isNewMemorable === true) return 'other-memorable';
   try {
     const keys: SigningKey[] = [];

@@ -53,7 +53,8 @@ import { toLabel } from '../secret-label.js';
 import { isSameBackup } from '../same-backup.js';
 import { boundToCommit } from './needs-commit.js';
 import { prepareForHeirs } from './policy-for-heirs.js';
-import { recoveryLockOf } from './recovery-lock.js';
+import { groundOf } from './ground.js';
+import { recoveryLockOf, requireDelayForName } from './recovery-lock.js';
 import { highestPolicyNumber, withStagedPolicies } from './staged-policies.js';
 
 const SALT_BYTES = 16;
@@ -71,6 +72,16 @@ export interface VersionToEnrol {
    * deceived guardians can open it. It needs `identity` as written, and takes no phrase for heirs.
    */
   readonly lock?: 'name' | undefined;
+  /**
+   * With `lock`: the program has her save a kit with this backup's id, and then calls `recordKit`. Required if she has given
+   * neither a phone number with its country code nor a mail address, and has not joined with her slip.
+   */
+  readonly savesKit?: boolean | undefined;
+  /**
+   * With `lock`: the owner did not ask for this version, so it is no sign of life. During a claim or a death notice the call
+   * throws `UPDATE_PUT_OFF`.
+   */
+  readonly isUnattended?: boolean | undefined;
   readonly secrets: readonly SecretToEnrol[];
   /** Vault share conflicts that the owner has accepted. */
   readonly despite?: readonly VaultShareConflict[] | undefined;
@@ -175,6 +186,12 @@ export async function sealVersion(
   const policy = policyOf(version, forHeirs, numbers.policyNumber);
   const known = state.backups.find((backup) => isSameBackup(backup, { federationId, backupId }));
   const standing = known && { ...known, policy: numbers.replacedPolicy ?? known.policy };
+  const isByName = version.lock === 'name';
+  const remembersName = isByName || (version.remembersName ?? hasName(state, backupId));
+  const identity = remembersName ? storedIdentityOf(state, version.identity) : undefined;
+  if (isByName) requireDelayForName(version.policy, federation.config);
+  const grounds = { federationId, identity, plan: policy.plan, savesKit: version.savesKit === true, standing, owner };
+  const ground = isByName ? await groundOf(state, grounds, now) : undefined;
   // Not awaited, so that its Argon2id call runs concurrently with those of the paths.
   const lookupId = lookupIdOf(version.identity, federation, now);
   lookupId.catch(() => undefined);
@@ -204,16 +221,14 @@ export async function sealVersion(
     ownerKey: owner.stored.key,
     label: version.label ?? version.secrets[0]?.label ?? '',
     manifest: sealed.manifest.text,
-    identity:
-      version.lock === 'name' || (version.remembersName ?? hasName(state, backupId))
-        ? storedIdentityOf(state, version.identity)
-        : undefined,
+    identity,
+    ...(ground !== undefined && { ground }),
     epochPart: sealed.epochPart.text,
     policy: sealed.policy.text,
     policyParcels: [...sealed.policyParcels],
     parcels: [...sealed.parcels].map(([index, parcel]) => ({ index, parcel })),
     payload: encodeBase64url(sealed.payload),
-    contents: await contentsOf(backupId, await lookupId, secrets, claimKey),
+    contents: await contentsOf(backupId, await lookupId, secrets, isByName ? null : claimKey),
     ...numbers.lineage,
     receipts: [],
     ...(vaultShares.length === 0 ? {} : { vaultShares: [...vaultShares] }),
@@ -297,12 +312,12 @@ export function policyOf(
   inheritance: InheritancePolicy | undefined,
   number: number,
 ): PolicyToSign {
-  const { memorable, lock, policy = {} } = version;
+  const { memorable, lock, isUnattended, policy = {} } = version;
   const paths = {
     ...(memorable === null && lock === undefined ? {} : { recovery: policy }),
     ...(inheritance && { inheritance }),
   };
-  return { number, paths, plan: planOf(version) };
+  return { number, paths, plan: planOf(version), ...(isUnattended === true && { isUnattended }) };
 }
 
 function planOf({ plan, contact = '', mail, language }: VersionToEnrol): Plan | undefined {

@@ -97,7 +97,7 @@ export async function stageAndCommit(
   };
   const staging = await withProgress(context, 'stage', () => stage(context, federation, stored, need)).catch(fail);
   await options.beforeCommit?.().catch(fail);
-  const entry = await saveCommit(context, federation, stored, staging);
+  const entry = await saveCommit(context, federation, stored, staging, options.isUnattended);
   const committing = await withProgress(context, 'commit', () => commit(context, federation, entry)).catch(fail);
   const receipts = entry.receipts.filter(({ index }) => !committing.lost.includes(index));
   await saveBackup(context, { ...entry, receipts });

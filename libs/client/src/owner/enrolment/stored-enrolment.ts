@@ -30,6 +30,7 @@ import {
 import { findActs, withoutRenewedActs, withPendingPolicy } from '../acts/pending-acts.js';
 import { getOwnerKey } from '../owner-key.js';
 import { isSameBackup } from '../same-backup.js';
+import { hasNameLock } from '../version-locks.js';
 import { policyNumberOf, withStagedPolicies, latestPolicyOf } from './staged-policies.js';
 
 /** A reason not to finish a renewal: a later policy has ended it, or it could undo its backup's deletion. */
@@ -56,12 +57,17 @@ export function requireNewestPolicy(state: DeviceState, pending: StoredEnrolment
     throw new InputError('ENROLMENT_OUTDATED', 'a policy was signed after this renewal began: drop it and renew again');
 }
 
+/** Whether a program began this version unasked. It stays unattended, whoever resumes it. */
+export const isUnattendedVersion = ({ policy }: Pick<StoredEnrolment, 'policy'>): boolean =>
+  parseEnvelopeOf(policy, 'policy').body.isUnattended === true;
+
 /** Signs the commit exactly once, and stores it before it is sent. */
 export async function saveCommit(
   context: ClientContext,
   federation: JoinedFederation,
   stored: StoredEnrolment,
   { version, receipts }: { readonly version: BackupVersion; readonly receipts: readonly Receipt[] },
+  isOwnerAbsent = false,
 ): Promise<StoredEnrolment> {
   if (stored.commit !== null) return stored;
   const { config } = federation;
@@ -75,7 +81,8 @@ export async function saveCommit(
   if (!hasFreshReceipts({ receipts: receipts.map(({ text }) => text) }, config.size, common.issuedAt))
     return failExpired(context, stored);
   const parcels = new Map(stored.parcels.map(({ index, parcel }) => [index, parcel]));
-  const signed = await inSteps(() => signCommit(version, receipts, parcels, common));
+  const isUnattended = isUnattendedVersion(stored) || (isOwnerAbsent && hasNameLock(stored));
+  const signed = await inSteps(() => signCommit(version, receipts, parcels, { ...common, isUnattended }));
   const entry = { ...withReceipts(stored, receipts), commit: signed.text as string };
   await replace(context, entry);
   return entry;
@@ -149,7 +156,7 @@ export async function saveBackup(context: ClientContext, entry: StoredEnrolment,
 function carriedOver(
   { backups }: DeviceState,
   entry: StoredEnrolment,
-): Pick<StoredBackup, 'newIdentity' | 'keptMail' | 'removedElsewhere' | 'recentStatements'> {
+): Pick<StoredBackup, 'newIdentity' | 'keptMail' | 'removedElsewhere' | 'recentStatements' | 'ground'> {
   const replaced = backups.find((old) => isSameBackup(old, entry));
   const recent = replaced?.recentStatements ?? [];
   const checkIn = recent.findLast((text) => parseEnvelope(text).body.type === 'check-in');
@@ -158,6 +165,8 @@ function carriedOver(
     newIdentity: replaced?.newIdentity,
     keptMail: replaced?.keptMail,
     removedElsewhere: replaced?.removedElsewhere,
+    // She may have saved her kit while this version was pending.
+    ...(replaced?.ground === 'kit' && hasNameLock(entry) && { ground: 'kit' }),
     ...(kept.length > 0 && { recentStatements: kept }),
   };
 }

@@ -53,5 +53,6 @@ function withKnowledgeOf(own: FederationState, imported: FederationState): Feder
     // A file has no trustworthy date, so the time in which former guardians' votes are taken counts as over.
     ...homeStateOf(membership, imported.home ?? [], Infinity, own),
     token: own.token ?? imported.token,
+    slipOwner: (own.token === null ? imported : own).slipOwner,
   };
 }
