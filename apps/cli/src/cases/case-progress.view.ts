@@ -40,6 +40,7 @@ const TASKS: Readonly<Record<ReturnType<typeof topicNameOf>, string>> = {
   'revoke-override': 'decide whether an override is wrong, or starts too early',
   override: 'find out whether someone else has used the owner key',
   match: 'match the backups',
+  'match-backup': 'ask for the kit, or the enrolled number or address, of a backup that has no sentence',
   'match-will': 'decide on a will that another guardian has matched to the claimant',
   rematch: 'match again, because there is a new heir or backup',
   documents: 'see the documents that your match lacks, and match again',
@@ -151,6 +152,13 @@ function stepsOf(task: TaskView, view: CaseView): string[][] {
       ];
     case 'revoke-override':
       return revocationSteps(view, named);
+    case 'match-backup':
+      return [
+        [
+          'Ask for the number or address that was enrolled, and when the phone was lost:',
+          `wardkeep case match-backup ${named} --stated-contact NUMBER --lost-at YYYY-MM-DD`,
+        ],
+      ];
     case 'match-will':
       return backupIds.map((id) => [
         'Meet the claimant again. If the will is theirs:',

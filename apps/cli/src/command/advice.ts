@@ -149,6 +149,8 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
     'Write year, month and day in the Western (Gregorian) calendar: 1974-08-12, or 1974-08-XX for an unknown day. Convert a date of another calendar first.',
   IDENTITY_DATE_FUTURE:
     'Convert a date of another calendar, such as the Nepali or Thai one, to the Western (Gregorian) calendar. If it already is Gregorian, check the year and the clock of this machine.',
+  GROUND_MISMATCH: 'Check your typing, or ask for another ground. Give no hint of what was enrolled.',
+  GROUNDS_EXHAUSTED: 'Match the backup by the kit, or as a member whom you know.',
   IDENTITY_TRUNCATED: 'The machine-readable line may be truncated: type the full name as printed above it.',
   MRZ_MALFORMED:
     'Copy the whole line into one field, with every < and no spaces, and leave the other empty. Or type the names as printed above it. For a backup that was enrolled with a space in this line, leave the space out.',

@@ -10,6 +10,7 @@ import {
   LIMITS,
   lineField,
   match,
+  MATCH_GROUNDS,
   NAME_PROOFS,
   OTHER_PERSON_FINDINGS,
   pathField,
@@ -29,6 +30,16 @@ const method = z.enum(VOTE_METHODS);
 
 /** A name that the claimant had before, and the document that links it to the present one. */
 const formerName = z.strictObject({ identity: typedIdentity, proof: z.enum(NAME_PROOFS) });
+
+/** Whether a name is proven by one of the request's grounds, which the node checks, instead of by a document. */
+export const isGround = (proof: string | undefined): boolean => MATCH_GROUNDS.some((ground) => ground === proof);
+
+/** A document, or the kind of one of the grounds in the request's `match`. */
+const nameProof = z.enum([...NAME_PROOFS, ...MATCH_GROUNDS]);
+
+const hasItsGround = (proof: string | undefined, given: BackupMatchRequest | undefined): boolean =>
+  !isGround(proof) || given?.grounds.some(({ kind }) => kind === proof) === true;
+const LACKS_GROUND = { path: ['match'], error: 'must have the ground that proves the name' };
 
 /** The documents that can show that a date of birth was corrected. */
 export const BIRTH_DATE_PROOFS = ['court-order', 'civil-record', 'identity-document'] as const;
@@ -89,11 +100,14 @@ export const voteRequest = z.discriminatedUnion('decision', [
       decision: z.literal('approve'),
       /** The claimant's identity. */
       identity: typedIdentity,
-      formerName: formerName.optional(),
+      formerName: formerName.extend({ proof: nameProof }).optional(),
       formerBirthDate: formerBirthDate.optional(),
       method,
       documents: documents.min(1),
-      /** Matches backups that are locked by a name. If a ground fits none, the approval is not signed either. */
+      /**
+       * Matches backups that are locked by a name. If a ground fits none, the approval is not signed either, except
+       * for heirs before q approvals, when the answer must not show what the deceased had enrolled.
+       */
       match: backupMatchRequest.optional(),
       /** Inheritance claims only: the names of the deceased from the documents, and how the death was verified. */
       death: z
@@ -105,6 +119,7 @@ export const voteRequest = z.discriminatedUnion('decision', [
         })
         .optional(),
     })
+    .refine((vote) => hasItsGround(vote.formerName?.proof, vote.match), LACKS_GROUND)
     .refine((vote) => signedDocuments(vote).length <= MAX_DOCUMENTS, {
       path: ['documents'],
       error: `at most ${String(MAX_DOCUMENTS)} documents, including the proof of each correction`,
@@ -119,8 +134,10 @@ export const voteRequest = z.discriminatedUnion('decision', [
 ]);
 export type VoteRequest = z.infer<typeof voteRequest>;
 
-/** POST /admin/v1/cases/:claimId/name-confirmation: a further name of the deceased, as read from a document. */
-export const nameConfirmationRequest = z.strictObject({ identity: typedIdentity, proof: z.enum(NAME_PROOFS) });
+/** POST /admin/v1/cases/:claimId/name-confirmation: a further name of the deceased, as read from a document or on a ground. */
+export const nameConfirmationRequest = z
+  .strictObject({ identity: typedIdentity, proof: nameProof, match: backupMatchRequest.optional() })
+  .refine((request) => hasItsGround(request.proof, request.match), LACKS_GROUND);
 export type NameConfirmationRequest = z.infer<typeof nameConfirmationRequest>;
 
 /** POST /admin/v1/cases/:claimId/death-confirmation: how the guardian has verified the death since it saw a copy. */

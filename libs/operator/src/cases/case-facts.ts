@@ -2,6 +2,7 @@
 import type {
   BackupState,
   Ballot,
+  ByName,
   ClaimKind,
   ClaimState,
   HeirsTerms,
@@ -24,6 +25,8 @@ export interface CaseBackupFacts {
   readonly matchedBy?: readonly number[];
   /** Whether a guardian has matched such a will, even if that no longer counts towards a quorum. */
   readonly wasMatched?: boolean;
+  /** Present for a version that guardians must match to the claim, because it has no sentence. */
+  readonly byName?: Pick<ByName, 'matchedBy' | 'isMatched'> | null;
   /** Null for a recovery. */
   readonly terms: HeirsTerms | null;
   /** Guardians whose override of the present owner key counts in the current config. */

@@ -60,7 +60,7 @@ function stageOf(facts: CaseFacts): CaseStage {
   return BY_PROGRESS.find((stage) => stages.has(stage)) ?? 'approved';
 }
 
-function backupStage({ state, refusal, guesses, matchedBy }: CaseBackupFacts): CaseStage {
+function backupStage({ state, refusal, guesses, matchedBy, byName }: CaseBackupFacts): CaseStage {
   if (state.status === 'released' || state.status === 'vetoed') return state.status;
   if (refusal === 'CLAIM_EXPIRED') return 'expired';
   if (state.status === 'releasable') {
@@ -69,7 +69,7 @@ function backupStage({ state, refusal, guesses, matchedBy }: CaseBackupFacts): C
     return guesses?.left === 0 ? 'locked' : 'ready';
   }
   if (state.certificate !== null) return 'waiting';
-  return state.heirs === undefined && matchedBy === undefined ? 'voting' : 'matching';
+  return state.heirs === undefined && matchedBy === undefined && !byName ? 'voting' : 'matching';
 }
 
 function tasksOf(facts: CaseFacts, stage: CaseStage): readonly CaseTask[] {
@@ -101,6 +101,7 @@ function findCertificateTask(facts: CaseFacts, backup: CaseBackupFacts): Task | 
   // Once an override is pending, the certificate can be completed so that it is ready when the veto lapses.
   const isOpen = stage === 'vetoed' ? backup.isOverridden : stage === 'voting' || stage === 'matching';
   if (facts.approvedAt === null || backup.state.certificate !== null || !isOpen) return null;
+  if (backup.byName?.isMatched === false) return findMatchTask(facts, backup.backupId, backup.byName.matchedBy);
   if (backup.terms !== null) return findHeirsTask(facts, backup, backup.terms);
   // Anyone can plant a will, so it asks nothing of a guardian until another has matched it.
   if (backup.matchedBy?.length === 0 && backup.wasMatched !== true) return null;
@@ -108,6 +109,17 @@ function findCertificateTask(facts: CaseFacts, backup: CaseBackupFacts): Task | 
     return { kind: 'vote', occasion: 'more' };
   const isUnmatched = backup.matchedBy?.every((index) => index !== facts.self) === true;
   return isUnmatched ? { kind: 'match-will', occasion: backup.backupId } : null;
+}
+
+/**
+ * A backup without a sentence may be a namesake's or a planter's. It asks nothing of a guardian if the claimant's own has been
+ * matched and nobody has matched this one. Guardians who have not approved are asked only once another has matched it.
+ */
+function findMatchTask(facts: CaseFacts, backupId: string, matchedBy: readonly number[]): Task | null {
+  const hasOther = facts.backups.some(({ byName }) => byName?.isMatched === true);
+  if (matchedBy.length === 0 && (hasOther || facts.ownDecision === null)) return null;
+  if (facts.ownDecision === null) return { kind: 'vote', occasion: 'more' };
+  return matchedBy.some((index) => index === facts.self) ? null : { kind: 'match-backup', occasion: backupId };
 }
 
 /** Whether a quorum has been lowered since this guardian's approval. */

@@ -11,6 +11,7 @@ export const CASE_TASKS = [
   'question',
   'revoke-override',
   'override',
+  'match-backup',
   'match',
   'rematch',
   'match-will',

@@ -26,6 +26,7 @@ import {
   unlockRequest,
   unlockResponse,
   voteRequest,
+  backupMatchRequest,
   willMatchRequest,
   otherPersonRequest,
 } from '../api/case-actions.js';
@@ -234,6 +235,16 @@ export const ADMIN_CASES_API = {
     access: VIEWER,
     params: { claimId: statementIdField, ownerKey: signingKeyField },
     response: keyHistory,
+  },
+  matchBackup: {
+    method: 'POST',
+    path: '/admin/v1/cases/:claimId/backup-match',
+    summary: 'Match backups that are locked by a name',
+    access: CASE_OFFICER,
+    stepUp: true,
+    params: { claimId: statementIdField },
+    body: backupMatchRequest,
+    response: caseView,
   },
   matchWill: {
     method: 'POST',

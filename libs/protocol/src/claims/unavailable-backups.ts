@@ -1,4 +1,5 @@
 /** Tells a claimant why the claim cannot open a backup (docs/protocol/claims.md). */
+import { withoutUnmatched } from '../decision/claim-views.js';
 import type { ClaimedVersion } from '../decision/claimed-versions.js';
 import { hasExpiredFor, isClosedStatus, type ClaimState } from '../decision/status/claim-state.js';
 import { claimRules, type ClaimKind } from '../decision/votes/claim-rules.js';
@@ -52,7 +53,7 @@ export function unavailableBackups(
   wills: readonly ClaimedWill[] = [],
 ): UnavailableBackup[] {
   const { isForHeirs } = claimRules(kind);
-  const own = versions.filter(({ state }) => state.heirs?.refusal?.code !== 'EXECUTOR_NOT_NAMED');
+  const own = withoutUnmatched(versions).filter(({ state }) => state.heirs?.refusal?.code !== 'EXECUTOR_NOT_NAMED');
   const refused = own.flatMap(({ backupId, unclaimable, isOlder }): UnavailableBackup[] => {
     if (unclaimable === null) return [];
     if (unclaimable !== 'replaced') return [{ backupId, reason: unclaimable }];
@@ -101,7 +102,9 @@ export function unopenedBackups(
     ({ state, unclaimable }) => state.status === 'released' || unclaimable === 'after-release',
   );
   const owners = new Set([...opened, ...wills.filter(({ takenBy }) => takenBy !== null)].map(({ ownerId }) => ownerId));
-  const left = versions.filter((each) => each.isClaimable && each.deletedAt === null && owners.has(each.ownerId));
+  const left = withoutUnmatched(versions).filter(
+    (each) => each.isClaimable && each.deletedAt === null && owners.has(each.ownerId),
+  );
   const ids = new Set(left.map(({ backupId }) => backupId));
   for (const { backupId } of opened) ids.delete(backupId);
   return [...ids].map((backupId) => ({ backupId, reason: 'expired' }));

@@ -1,5 +1,6 @@
 /** Selects from a derived claim what its claimant and its owners are shown (promise 10). */
 import { compareTimes, earliest, isReached } from '../times.js';
+import { isUnmatched } from './by-name/backup-match.js';
 import { isAtStake, type ClaimedVersion } from './claimed-versions.js';
 import type { DerivedClaim } from './derive-claim.js';
 import { commitOf } from './owner/records.js';
@@ -7,18 +8,34 @@ import type { BackupState } from './status/backup-state.js';
 import { hasExpiredFor, type ClaimState } from './status/claim-state.js';
 import type { ClaimedWill } from './wills.js';
 
-/** The versions that a claimant may see: claimable ones, after approval and the earlier of their own and the federation's delay. */
+const isLive = ({ status, approvedAt }: ClaimState): boolean =>
+  approvedAt !== null && !['rejected', 'withdrawn', 'expired'].includes(status);
+
+/**
+ * Leaves out the items that a claimant must not learn of before guardians have matched them. An item stays if the claim can
+ * open another of its versions with a sentence.
+ */
+export function withoutUnmatched<V extends ClaimedVersion>(versions: readonly V[]): V[] {
+  const secret = new Set(versions.filter(isUnmatched).map(({ backupId }) => backupId));
+  for (const each of versions) if (each.isClaimable && !isUnmatched(each)) secret.delete(each.backupId);
+  return versions.filter((each) => !secret.has(each.backupId) && !isUnmatched(each));
+}
+
+/** From the q-th approval, a claimant is told that guardians could still match a backup to her (promise 7). */
+export const hasUnmatched = (state: ClaimState, versions: readonly ClaimedVersion[]): boolean =>
+  isLive(state) && versions.some((each) => each.isClaimable && isUnmatched(each));
+
+/** The versions that a claimant may see: claimable and matched ones, after approval and the earlier of their own and the federation's delay. */
 export function visibleVersions<V extends ClaimedVersion>(state: ClaimState, versions: readonly V[], now: number): V[] {
-  if (['rejected', 'withdrawn', 'expired'].includes(state.status) || state.approvedAt === null) return [];
-  return versions.filter(
+  if (!isLive(state)) return [];
+  return withoutUnmatched(versions).filter(
     (each) => each.isClaimable && (isReached(state.delayEndsAt, now) || isReached(each.state.releasableAt, now)),
   );
 }
 
 /** The wills that a claimant may see: all but renamed ones, after approval and either the federation's delay or a release. */
 export function visibleWills<W extends ClaimedWill>(state: ClaimState, wills: readonly W[], now: number): W[] {
-  const isLive = state.approvedAt !== null && !['rejected', 'withdrawn', 'expired'].includes(state.status);
-  const isShown = isLive && (state.status === 'released' || isReached(state.delayEndsAt, now));
+  const isShown = isLive(state) && (state.status === 'released' || isReached(state.delayEndsAt, now));
   return wills.filter(({ takenBy, renamedAt }) => (isShown && renamedAt === null) || takenBy !== null);
 }
 

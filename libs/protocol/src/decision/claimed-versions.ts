@@ -3,6 +3,7 @@ import { LIMITS } from '../limits.js';
 import type { Membership } from '../membership/membership.js';
 import type { Path } from '../statements/fields.js';
 import { earliest, latest } from '../times.js';
+import { byNameOf, needsMatch, type ByName } from './by-name/backup-match.js';
 import type { HeirsTerms } from './conditions/heirs-terms.js';
 import { heirsVersionState, termsForHeirs } from './heirs-version.js';
 import { isCommittedAfter, versionNumberOf, type Opening } from './owner/fresh-start.js';
@@ -33,6 +34,8 @@ export interface ClaimedVersion extends VersionSummary, Pick<Target, 'on' | 'pat
   readonly committedAt: number;
   /** The conditions for heirs; null for a recovery. */
   readonly terms: HeirsTerms | null;
+  /** Null unless guardians must match it to the claim. */
+  readonly byName: ByName | null;
   /** `policies` without copies of covered ones, and with those from after the certified death marked as pending. Explain `terms` from these. */
   readonly markedPolicies: VersionState['policies'];
   /** The owner keys whose vetoes or disputed acts stop the claim, also after a release. */
@@ -135,7 +138,8 @@ function deriveClaimedVersion(
   const correction = supersession === null ? findCorrection(item.record, history.claim) : null;
   const waitsFrom = latest(earliestWaitStart(subject, history), unblockedAt, correction?.at);
   const uncorrected = correction && withBindingPolicies(subject, { ...history, lastDay: correction.formerDay });
-  const asked = { item, version: withBindingPolicies(subject, history), on, path, released, waitsFrom, uncorrected };
+  const bound = { item, version: withBindingPolicies(subject, history), needsMatch: needsMatch(version) };
+  const asked = { ...bound, on, path, released, waitsFrom, uncorrected };
   const opposed = withDisputeAsVeto(subject, history.claim, viewpoint.now);
   const { target, claim } = withExclusionAsVeto(asked, opposed, viewpoint.membership);
   const { isForHeirs } = claimRules(claim.kind);
@@ -157,6 +161,7 @@ function deriveClaimedVersion(
     state: derived.state,
     committedAt: version.committedAt,
     terms: derived.terms,
+    byName: byNameOf(target, claim, derived),
     markedPolicies: withLatePoliciesPending(item.record, withoutCopies(item.record, version), history.lastDay).policies,
     overriddenAt: overrideFor(item, claim),
     isHidden: version.deletedAt === null && item.versions.every(({ isCurrent }) => !isCurrent),

@@ -10,6 +10,7 @@
  * docs/protocol/owner.md names the function for each question. Times are milliseconds since 1970.
  */
 import { hasRecordGap, memoryOf } from '../membership/memory.js';
+import { withDoubts } from './by-name/doubts.js';
 import { isAtStake, lineageOf, versionsUnder, type ClaimedVersion } from './claimed-versions.js';
 import { approvalsVoidedAt, deadlineOf, defaultsSince } from './owner/federation-history.js';
 import { openingsOf, type Opening } from './owner/fresh-start.js';
@@ -49,7 +50,8 @@ export function deriveClaim(record: ClaimRecord, identity: IdentityRecord, viewp
   const owners = ownersFor(record, identity, now);
   const claim = withEarlierExpiry(record, identity, viewpoint);
   const openings = openingsOf(evidenceOfOpenings(claim, identity), membership);
-  const versions = owners.flatMap((owner) => versionsUnder(claim, owner, openings, viewpoint));
+  const covered = owners.flatMap((owner) => versionsUnder(claim, owner, openings, viewpoint));
+  const versions = withDoubts(covered, claim);
   const wills = owners.flatMap((owner) => willsUnder(claim, owner, viewpoint));
   const { claimId, kind, openedAt, admittedAt, ballots } = claim;
   const memory = memoryOf(membership);

@@ -2,6 +2,7 @@
 import type { Membership } from '../membership/membership.js';
 import { memoryOf } from '../membership/memory.js';
 import { latest } from '../times.js';
+import { ballotsFor, findMatchedAt } from './by-name/backup-match.js';
 import { heirsTermsOn, strictest, type HeirsTerms } from './conditions/heirs-terms.js';
 import { earlierClaim } from './heirs/earlier-claim.js';
 import { heirsBackupState } from './heirs/heirs-state.js';
@@ -33,7 +34,7 @@ export function heirsVersionState(
   viewpoint: Viewpoint,
 ): { readonly state: BackupState; readonly terms: HeirsTerms } | null {
   const { item, version, released, waitsFrom } = target;
-  const { claimId, ballots, openedAt, heirs } = claim;
+  const { claimId, openedAt, heirs } = claim;
   const { membership, self, now } = viewpoint;
   const { backupId } = item.record;
   const asked = termsForHeirs(target, openedAt, membership);
@@ -47,7 +48,7 @@ export function heirsVersionState(
   const state = heirsBackupState({
     claimId,
     backupId,
-    ballots,
+    ballots: ballotsFor(target, claim),
     openedAt,
     terms,
     released,
@@ -56,7 +57,7 @@ export function heirsVersionState(
     matches: heirs.matches,
     matchedAt: heirs.matchedAt,
     laterChecks: heirs.laterChecks,
-    namedAt: heirs.namedAt?.get(version.manifestId),
+    namedAt: latest(heirs.namedAt?.get(version.manifestId), findMatchedAt(target, claim)) ?? undefined,
     certified: heirs.certified.filter(({ body }) => body.backupId === backupId),
     bouncedAt: bounceInForce(heirs.bouncedAt.get(backupId) ?? null, version.policies, openedAt),
     signedBefore: item.lastTrustedSign(openedAt),

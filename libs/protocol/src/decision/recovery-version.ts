@@ -2,6 +2,7 @@
 import type { Membership } from '../membership/membership.js';
 import { afterStandstills, findKeptUntil, memoryOf } from '../membership/memory.js';
 import { addSeconds, latest } from '../times.js';
+import { ballotsFor } from './by-name/backup-match.js';
 import { policyInForce } from './conditions/policy-in-force.js';
 import { defaultsSince } from './owner/federation-history.js';
 import { extendedUntil } from './theft/overrides.js';
@@ -14,11 +15,13 @@ import { pauseOn, type Target, type Viewpoint } from './target.js';
 
 /** A recovery waits for the strictest approvals and delay since it opened, and stops at a veto (promises 1 to 3). */
 export function recoveryVersionState(
-  { item, version, released, waitsFrom }: Target,
+  target: Target,
   claim: ClaimRecord,
   { membership, now }: Viewpoint,
 ): { readonly state: BackupState; readonly terms: null } {
-  const { claimId, ballots, openedAt, vetoes } = claim;
+  const { item, version, released, waitsFrom } = target;
+  const { claimId, openedAt, vetoes } = claim;
+  const ballots = ballotsFor(target, claim);
   const defaults = defaultsSince(membership, openedAt);
   const terms = policyInForce(version.policies, defaults, openedAt);
   const vetoed = item.filterEffective(vetoes).length > 0;

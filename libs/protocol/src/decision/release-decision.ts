@@ -36,6 +36,8 @@ export interface ReleaseFacts {
   readonly isClaimable: boolean;
   /** Whether a veto holds, which the status of a released backup does not show. */
   readonly isVetoed?: boolean;
+  /** From `isUnmatched`. It only explains a refusal: such a version has no certificate. */
+  readonly isUnmatched?: boolean;
 }
 
 type ReleaseVerdict = Verdict<ReleaseRejectionCode, { readonly certificate: QuorumCertificate }>;
@@ -66,6 +68,8 @@ export function releaseDecision(facts: ReleaseFacts, now: number): ReleaseVerdic
   if (backup.status === 'vetoed' || facts.isVetoed === true)
     return rejection('CLAIM_VETOED', 'the owner of the backup has vetoed this claim');
   if (backup.heirs?.refusal) return backup.heirs.refusal;
+  if (facts.isUnmatched === true)
+    return rejection('NOT_MATCHED', 'too few guardians have matched this backup to the claimant');
   if (certificate === null || releasableAt === null) return notApproved(approvals, backup.approvalsNeeded);
   if (backup.heirs !== undefined) return { allowed: true, certificate };
   if (hasExpiredFor(state, backup, now)) return rejection('CLAIM_EXPIRED', 'claim has expired for this backup');

@@ -26,6 +26,8 @@ export interface Target {
   readonly on: Path;
   readonly path: PathHeader;
   readonly released: boolean;
+  /** Whether guardians must match it to the claim, because it has no sentence. */
+  readonly needsMatch: boolean;
   /** The earliest start of its waiting period, from `earliestWaitStart`. */
   readonly waitsFrom: number | null;
   /** The version as it bound heirs before guardians corrected the date of death; null if that changed nothing. */

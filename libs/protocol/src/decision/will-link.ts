@@ -2,9 +2,10 @@
 import { earliest } from '../times.js';
 import { reachable, takeOversOf } from './owner/key-chain.js';
 import type { ItemState, OwnerState } from './owner/owner-state.js';
-import type { ClaimRecord, WillMatch } from './owner/records.js';
+import type { ClaimRecord } from './owner/records.js';
 import type { VersionState } from './owner/versions.js';
-import { countsIn, hasLatestCutoff } from './votes/cutoff.js';
+import { hasLatestCutoff } from './votes/cutoff.js';
+import { onlyMatchers } from './votes/matched-ballot.js';
 import type { Ballot, KnownVote } from './votes/vote.js';
 
 export interface WillLink {
@@ -67,17 +68,6 @@ function findProof(item: ItemState, owner: OwnerState, { claimId, covers }: Clai
     provenAt: earliest(...proofs.map(({ receivedAt }) => receivedAt)),
     hasBackup: owner.items.some(({ versions }) => versions.some(isProof)),
   };
-}
-
-/** Keeps the approvals whose guardians have matched the will, dated by the match. */
-function onlyMatchers(ballot: Ballot<KnownVote>, matches: readonly WillMatch[]): Ballot<KnownVote> {
-  const counted = matches.filter(({ by, issuedAt }) => countsIn(ballot, { by, body: { issuedAt } }));
-  const votes = ballot.votes.flatMap(({ vote, knownAt }): KnownVote[] => {
-    if (vote.decision === 'reject') return [{ vote, knownAt }];
-    const own = counted.find(({ by }) => by.index === vote.by.index);
-    return own === undefined ? [] : [{ vote, knownAt: Math.max(knownAt, own.knownAt) }];
-  });
-  return { ...ballot, votes };
 }
 
 const signersOf = (votes: readonly KnownVote[]): number[] => [...new Set(votes.map(({ vote }) => vote.by.index))];

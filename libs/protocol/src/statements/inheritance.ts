@@ -1,7 +1,7 @@
 /** Statement types specific to inheritance claims (docs/protocol/inheritance.md). */
 import * as z from 'zod';
 import { MAX_EXECUTORS } from './backups.js';
-import { EVIDENCE_KINDS, REASON_CHARACTERS } from './claims.js';
+import { EVIDENCE_KINDS, MATCH_GROUNDS, REASON_CHARACTERS } from './claims.js';
 import { defineStatement } from './define.js';
 import { backupIdField, digestField, lineField, perGuardian, statementIdField, timestampField } from './fields.js';
 
@@ -39,7 +39,7 @@ export const nameConfirmation = defineStatement('name-confirmation', 'guardian',
   /** The claim's digest of the name. */
   nameDigest: digestField,
   /** The document that shows it to be a name of the deceased. */
-  proof: z.enum(NAME_PROOFS),
+  proof: z.enum([...NAME_PROOFS, ...MATCH_GROUNDS]),
 });
 
 /** The checks of a death that are more than a copy. */

@@ -1,17 +1,20 @@
 import { Injectable } from '@nestjs/common';
-import { caseBackupStatus, type CaseView } from '@wardkeep/operator';
+import { caseBackupStatus, type CaseBackup, type CaseView } from '@wardkeep/operator';
 import { findCarriedPolicy, guessesLeft, hasRestartedWait, type OverrideScope } from '@wardkeep/protocol/internal';
+import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';
 import { PlanService } from '../backups/policies/plan.service.js';
 import { BackupPartRepository } from '../backups/storage/backup-part.repository.js';
 import { findHeader } from '../backups/storage/stored-backup.js';
 import type { BackupSnapshot, ClaimSnapshot } from '../claims/status/claim-snapshot.js';
+import { GroundsService, waysToReach } from '../claims/voting/grounds.service.js';
 import { findUnsignedOverride } from '../claims/voting/own-overrides.js';
 import { FederationService } from '../membership/federation.service.js';
 import { GuessCounterService } from '../release/attempts/guess-counter.service.js';
 import { ReleaseAnswerService } from '../release/release-answer.service.js';
 import { CaseOverridesService } from './case-overrides.service.js';
 import { pageOfCase } from './case-page.js';
+import { hasEnded } from './decision-views.js';
 import { contactOf } from './identity-view.js';
 import { InheritanceCaseService, type People } from './inheritance-case.service.js';
 import { CaseWillService } from './case-will.service.js';
@@ -31,6 +34,8 @@ export class CaseBackupService {
     private readonly overrides: CaseOverridesService,
     private readonly dates: ReleaseDatesService,
     private readonly answers: ReleaseAnswerService,
+    private readonly grounds: GroundsService,
+    private readonly clock: Clock,
   ) {}
 
   async describeAll(
@@ -89,6 +94,7 @@ export class CaseBackupService {
       unclaimable: backup.unclaimable,
       ...(backup.isOlder && { isOlder: true }),
       contact: await this.contactOf(backup, snapshot),
+      ...(await this.describeMatching(backup, snapshot)),
       held: held !== null,
       isSuperseded: !backup.isClaimable,
       status: caseBackupStatus(state, refusal),
@@ -106,6 +112,44 @@ export class CaseBackupService {
     };
   }
 
+  private async describeMatching(
+    { byName, backupId, record }: BackupSnapshot,
+    snapshot: ClaimSnapshot,
+  ): Promise<Pick<CaseBackup, 'byName'>> {
+    if (byName === null) return {};
+    const { membership, backups, tally } = snapshot;
+    const self = this.federation.findSelf(membership.current)?.index;
+    const versions = backups.filter((each) => each.backupId === backupId);
+    const ways = (await this.grounds.listContacts(versions, null)).map(waysToReach);
+    const hasRejected = [...tally.rejecters].some((index) => index === self);
+    const isOpen = self !== undefined && !hasRejected && !hasEnded(snapshot, this.clock.now());
+    const guardians = membership.chain.flatMap(({ config }) => config.guardians);
+    const saved = new Map([...record.versions, ...record.commits].map((each) => [each.manifestId, each.committedAt]));
+    return {
+      byName: {
+        matches: byName.matches.map(({ by, ground, lostAt }) => ({
+          guardian: guardians.findLast(({ index }) => index === by.index)?.name ?? '',
+          ground,
+          lostAt,
+        })),
+        isMatched: byName.isMatched,
+        mayMatch: isOpen && !byName.matchedBy.includes(self),
+        hasContact: ways.some(({ numbers, addresses }) => numbers.length + addresses.length > 0),
+        savedAt: [...saved.values()].sort((a, b) => a - b),
+        doubt: byName.isMatched ? byName.doubt : null,
+      },
+    };
+  }
+
+  /** The claimant must state a number or address before she can see it on the guardian's screen. */
+  private isContactAGround({ backupId }: BackupSnapshot, { backups, facts, membership }: ClaimSnapshot): boolean {
+    const self = this.federation.findSelf(membership.current)?.index;
+    return (
+      backups.some((each) => each.backupId === backupId && each.isClaimable && each.byName !== null) &&
+      !facts.backupMatches.some((each) => each.backupId === backupId && each.by.index === self)
+    );
+  }
+
   private findOverride(backup: BackupSnapshot, snapshot: ClaimSnapshot): OverrideScope | null {
     const self = this.federation.findSelf(snapshot.membership.current);
     return self === null ? null : findUnsignedOverride(snapshot, backup, self.index);
@@ -115,8 +159,9 @@ export class CaseBackupService {
    * Withholds the owner's contact until a guardian has approved. Anyone can enrol a backup under any name with their
    * own contact, and must not learn of the claim or influence it before a guardian has met the claimant.
    */
-  private async contactOf({ row, policies }: BackupSnapshot, { tally }: ClaimSnapshot): Promise<string | null> {
-    if (tally.approvals.size === 0) return null;
+  private async contactOf(backup: BackupSnapshot, snapshot: ClaimSnapshot): Promise<string | null> {
+    const { row, policies } = backup;
+    if (snapshot.tally.approvals.size === 0 || this.isContactAGround(backup, snapshot)) return null;
     const policy = findCarriedPolicy(policies, findHeader(row)?.paths ?? {});
     const plan = policy === null ? null : await this.plans.find(policy.id);
     const contact = plan === null ? '' : contactOf(plan.owner);

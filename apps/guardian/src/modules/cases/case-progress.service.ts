@@ -85,6 +85,7 @@ export class CaseProgressService {
       refusal,
       heldSince: Math.min(...versions.map((version) => version.row.committed_at ?? 0)),
       terms,
+      byName: backup.byName,
       overriders: overridersOf(backup, snapshot),
       isOverridden: backup.overriddenAt !== null,
       guesses: ['waiting', 'releasable'].includes(state.status) ? await this.guessesOf(backup, snapshot) : null,

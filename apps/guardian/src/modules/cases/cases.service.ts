@@ -3,6 +3,7 @@ import type { CasesQuery, CasesResponse, CaseSummary, CaseView } from '@wardkeep
 import {
   CLAIM_STATUSES,
   type ClaimantDetails,
+  claimRules,
   type ClaimStatus,
   CLOSED_STATUSES,
   mayShareMeeting,
@@ -97,7 +98,11 @@ export class CasesService {
       snapshot.backups.map(({ row }) => row.manifest_id),
     );
     const forEveryClaim = unlocks.filter((row) => row.claim_id === null);
-    const timeline = [...(await this.records.timelineOf(claimId)), ...forEveryClaim].map(entryOf);
+    // A match would show that the deceased has a backup, which guardians learn only with the q-th approval.
+    const hidesMatches = claimRules(claim.kind).isForHeirs && state.approvedAt === null;
+    const timeline = [...(await this.records.timelineOf(claimId)), ...forEveryClaim]
+      .filter(({ type }) => !hidesMatches || type !== 'backup-match')
+      .map(entryOf);
     const objections = await this.dismissals.list(snapshot.facts, this.tasks.findOwnIndex(membership));
     const notes = await this.notes.list(claimId);
     const people = await this.heirs.openPeople(snapshot);

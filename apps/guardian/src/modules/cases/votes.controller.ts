@@ -1,6 +1,7 @@
 import { Body, Controller, Param } from '@nestjs/common';
 import {
   ADMIN_API,
+  type BackupMatchRequest,
   type CaseView,
   type DateOfDeathRequest,
   type DeathConfirmationRequest,
@@ -10,6 +11,7 @@ import {
 } from '@wardkeep/operator';
 import type { StatementId } from '@wardkeep/protocol/internal';
 import { Operator, type OperatorCaller, Route } from '../../platform/http/index.js';
+import { BackupMatchService } from '../claims/voting/backup-match.service.js';
 import { VoteService } from '../claims/voting/vote.service.js';
 import { DateOfDeathService } from '../inheritance/date-of-death.service.js';
 import { DeathConfirmationService } from '../inheritance/death-confirmation.service.js';
@@ -23,6 +25,7 @@ export class VotesController {
   constructor(
     private readonly cases: CasesService,
     private readonly votes: VoteService,
+    private readonly matches: BackupMatchService,
     private readonly notes: CaseNotesService,
     private readonly names: NameConfirmationService,
     private readonly deaths: DeathConfirmationService,
@@ -44,6 +47,16 @@ export class VotesController {
     return view.votes.every(({ death }) => death === null || death.date === date)
       ? view
       : this.correctDateOfDeath(claimId, { date }, operator);
+  }
+
+  @Route(ADMIN_API.matchBackup)
+  async matchBackup(
+    @Param('claimId') claimId: StatementId,
+    @Body() body: BackupMatchRequest,
+    @Operator() operator: OperatorCaller,
+  ): Promise<CaseView> {
+    await this.matches.match(claimId, body, operator);
+    return this.cases.get(claimId);
   }
 
   @Route(ADMIN_API.correctDateOfDeath)

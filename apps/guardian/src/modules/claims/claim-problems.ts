@@ -56,6 +56,10 @@ export const claimProblem = defineProblems({
   EXECUTOR_NOT_NAMED: 403,
   /** Heirs cannot become the owner of a backup. */
   EXECUTOR_NOT_OWNER: 403,
+  /** The kit, number, address or member fits no backup under the claimed name. Nothing was signed. */
+  GROUND_MISMATCH: 422,
+  /** The claimant has stated too many wrong numbers or addresses to this guardian. Other grounds still count. */
+  GROUNDS_EXHAUSTED: 409,
   /** A guardian's hold is delaying the release. */
   HELD: 403,
   /** The identity differs from the one that the claim or manifest commits to. */
@@ -74,7 +78,7 @@ export const claimProblem = defineProblems({
   NOT_APPROVED: 403,
   /** Only a guardian that approved the claim can confirm a name, match heirs or override an owner key. */
   NOT_APPROVED_HERE: 409,
-  /** Too few guardians have confirmed that the backup belonged to the deceased. */
+  /** Too few guardians have matched the backup to the claimant, or to the deceased. */
   NOT_MATCHED: 403,
   /** The case already has the maximum number of notes. */
   NOTES_FULL: 409,

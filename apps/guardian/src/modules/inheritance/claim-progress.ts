@@ -6,6 +6,7 @@ import {
   disputeOf,
   findLaterClaim,
   isDeclined,
+  withoutUnmatched,
 } from '@wardkeep/protocol/internal';
 import type { KnownFacts, ClaimSnapshot } from '../claims/status/claim-snapshot.js';
 import { inheritanceFactsOf, laterChecksOf, nameFactsOf } from './inheritance-facts.js';
@@ -29,7 +30,7 @@ export function heirsProgressOf(snapshot: ClaimSnapshot, now: number): NonNullab
   const matching = { matches, matchedAt, ballot: ballots.at(-1) ?? ballots[0] };
   // A further name can bring further items, so guardians are then asked to match again.
   const namedAt = [...confirmedNames(nameFactsOf(snapshot)).values()];
-  const progress = backups.flatMap((backup) => {
+  const progress = withoutUnmatched(backups).flatMap((backup) => {
     const { row, state, isClaimable, backupId, terms, enrolledAt } = backup;
     if (state.heirs === undefined || !isClaimable) return [];
     const { refusal } = state.heirs;

@@ -17,6 +17,7 @@ import {
   verifyKemOffer,
   findForgottenAt,
   hasRecordGap,
+  hasUnmatched,
   mayLearnOfLosses,
   memoryOf,
 } from '@wardkeep/protocol/internal';
@@ -130,6 +131,7 @@ export class ClaimQueryService {
       ...shownDispute(snapshot, this.clock.now()),
       backups: described.flat(),
       ...(isListed && { isListed }),
+      ...(!hasExpired && !isRejected && hasUnmatched(state, snapshot.backups) && { hasUnmatched: true }),
       ...(claim.kind === 'recovery' && (state.approvedAt !== null || wills.length > 0) && { wills }),
       ...(unavailable.length === 0 ? {} : { unavailable: unavailable.slice(0, LIMITS.backupsPerClaim) }),
       ...(heirs && { heirs }),

@@ -59,6 +59,7 @@ export class ClaimedItemsService {
         committedAt: row.committed_at ?? 0,
         ...(claim.kind === 'recovery' && deletedAt !== null && { deletedAt }),
         ...(claim.kind === 'recovery' && voidDeletedAt !== null && { voidDeletedAt }),
+        ...(backup.byName?.doubt && { doubt: backup.byName.doubt }),
         ...(backup.isOlder && { isOlder: true }),
         ...((backup.isSuspect || (backup.isVoid && hasOlder)) && { isVoid: true }),
         ...(claim.kind === 'recovery' && policies.length + disputedPolicies.length > 1 && { hasOtherPolicies: true }),

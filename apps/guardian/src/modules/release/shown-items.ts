@@ -5,6 +5,7 @@ import {
   visibleWills,
   type VoidingCause,
   voidingsOf,
+  withoutUnmatched,
 } from '@wardkeep/protocol/internal';
 import {
   type BackupSnapshot,
@@ -35,7 +36,7 @@ export function shownItems(snapshot: ClaimSnapshot, now: number): ShownItems {
   if (voidedAt === undefined) return { backups: visibleBackups(snapshot, now), wills: visibleWills(state, wills, now) };
   const wasShown = ({ enrolledAt }: ItemSnapshot): boolean => enrolledAt < voidedAt;
   return {
-    backups: backups.filter((backup) => backup.isClaimable && wasShown(backup)),
+    backups: withoutUnmatched(backups).filter((backup) => backup.isClaimable && wasShown(backup)),
     wills: wills.filter((will) => will.takenBy !== null || (will.renamedAt === null && wasShown(will))),
   };
 }
@@ -57,6 +58,7 @@ export function shownDispute(snapshot: ClaimSnapshot, now: number): ReturnType<t
     state.status === 'released' ? state.isWithdrawn || state.isRejected === true : isFinalClaimStatus(state.status);
   if (hasEnded || now > state.expiresAt) return {};
   const { backups, wills } = shownItems(snapshot, now);
-  const forHeirs = claimRules(claim.kind).isForHeirs && state.approvedAt !== null ? snapshot.backups : [];
+  const forHeirs =
+    claimRules(claim.kind).isForHeirs && state.approvedAt !== null ? withoutUnmatched(snapshot.backups) : [];
   return disputeOf([...backups, ...wills, ...forHeirs.filter(({ isClaimable }) => isClaimable)], now);
 }

@@ -1,7 +1,16 @@
 import { Injectable } from '@nestjs/common';
 import { encodeBase64url } from '@wardkeep/crypto/internal';
 import { Clock } from '../clock/clock.js';
-import { countRows, Database, insertIfAbsent, kysely, type NewRow, precompile, type Tx } from '../database/index.js';
+import {
+  countRows,
+  Database,
+  insertIfAbsent,
+  kysely,
+  type NewRow,
+  precompile,
+  type Reads,
+  type Tx,
+} from '../database/index.js';
 
 const DAY_MS = 86_400_000;
 /** Interval between deletions of expired nonces. */
@@ -49,12 +58,16 @@ export class NonceRepository {
     return (await this.db.scalar(countRows('nonces').where('purpose', '=', purpose).where('value', '=', value))) > 0;
   }
 
+  count(reader: Reads, purpose: string): Promise<number> {
+    return reader.scalar(countRows('nonces').where('purpose', '=', purpose));
+  }
+
   /** Takes one of a day's limited slots, or returns false. The limit holds across concurrent callers and processes. */
   async takeDailySlot(name: string, limit: number): Promise<boolean> {
     const day = Math.floor(this.clock.now() / DAY_MS);
     const [purpose, expiresAt] = [`${name}/${day}`, (day + 2) * DAY_MS];
     for (;;) {
-      const taken = await this.db.scalar(countRows('nonces').where('purpose', '=', purpose));
+      const taken = await this.count(this.db, purpose);
       if (taken >= limit) return false;
       // The loser of a race for a slot tries the next one.
       if (await this.use(purpose, Uint8Array.of(taken >> 8, taken & 255), expiresAt)) return true;

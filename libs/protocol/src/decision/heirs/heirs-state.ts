@@ -18,7 +18,7 @@ export interface HeirsFacts extends Omit<WaitingFacts, 'since' | 'hasStandIn'>, 
   readonly decidedBy: number;
   /** When the guardians stood still after a restore, and restarted all waits. */
   readonly memory?: Memory;
-  /** When q guardians had confirmed the name that this version is under. */
+  /** When q guardians had confirmed the name that this version is under, and matched it if it has no sentence. */
   readonly namedAt?: number | undefined;
   readonly pause?: ClaimPause | undefined;
   /** Whether a veto holds. */

@@ -1,6 +1,7 @@
 /** The inputs from which an owner's state is derived (docs/protocol/owner.md). Times are milliseconds since 1970. */
 import type { GuardianIndex } from '../../membership/federation-size.js';
 import type { ManifestHeader } from '../../statements/backups.js';
+import type { MatchGround } from '../../statements/claims.js';
 import type { Body } from '../../statements/registry.js';
 import { earliest, isReached } from '../../times.js';
 import type { LaterCheck } from '../heirs/death-checks.js';
@@ -8,6 +9,7 @@ import type { Match } from '../heirs/heirs-certificate.js';
 import type { Certified, KnownHold } from '../heirs/waiting.js';
 import type { ClaimStatus } from '../status/claim-state.js';
 import type { ClaimKind } from '../votes/claim-rules.js';
+import type { KnownMatch } from '../votes/matched-ballot.js';
 import type { Ballot, KnownVote } from '../votes/vote.js';
 import type { CommitFacts } from './backup-history.js';
 import { voidFrom, type KeyOverride, type Overridden } from '../theft/overrides.js';
@@ -119,19 +121,25 @@ export interface ClaimRecord {
   readonly covers: ReadonlySet<string>;
   /** Those that `covers` omits because they are damaged on this node. */
   readonly damaged?: readonly string[];
+  /** In order of arrival, including those that count in no ballot. */
+  readonly backupMatches?: readonly BackupMatch[] | undefined;
   /** Present for an inheritance claim that covers a version. */
   readonly heirs?: HeirsRecord | undefined;
   /** Present for a recovery that covers a will. */
   readonly wills?: WillsRecord | undefined;
 }
 
-/** A guardian's `will-match`, and when this node accepted it. */
-export interface WillMatch {
+/** A guardian's `backup-match`. */
+export interface BackupMatch extends KnownMatch {
+  readonly backupId: string;
+  readonly ground: MatchGround;
+  readonly lostAt: number | null;
+}
+
+/** A guardian's `will-match`. */
+export interface WillMatch extends KnownMatch {
   readonly backupId: string;
   readonly ownerKey: string;
-  readonly by: { readonly index: number; readonly epoch: number };
-  readonly issuedAt: number;
-  readonly knownAt: number;
 }
 
 export interface WillsRecord {

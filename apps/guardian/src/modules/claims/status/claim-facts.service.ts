@@ -14,6 +14,7 @@ const readVote = memoizeAccepted('vote', voteOf, MAX_VOTES);
 const readVouch = memoizeAccepted('vouch', (vouch) => vouch, MAX_OTHERS);
 const readPause = memoizeAccepted('pause', (pause) => pause, MAX_OTHERS);
 const readAdmission = memoizeAccepted('admission', (admission) => admission, MAX_OTHERS);
+const readBackupMatch = memoizeAccepted('backup-match', (match) => match, MAX_OTHERS);
 const readOverride = memoizeAccepted('override', overrideOf, MAX_OTHERS);
 const readDated = memoizeAccepted('dated-override', datedSignatureOf, MAX_OTHERS);
 const readRevocation = memoizeAccepted('override-revocation', (revocation) => revocation, MAX_OTHERS);
@@ -22,6 +23,7 @@ const TYPES = [
   'vote',
   'vouch',
   'admission',
+  'backup-match',
   'veto',
   'override',
   'dated-override',
@@ -76,6 +78,11 @@ export class ClaimFactsService {
         statement: readRevocation(row),
         knownAt: row.received_at,
       })),
+      backupMatches: ofType('backup-match').map((row) => {
+        const { by, body } = readBackupMatch(row);
+        const { backupId, ground, lostAt, issuedAt } = body;
+        return { by, backupId, ground, lostAt, issuedAt, knownAt: row.received_at };
+      }),
       vetoes: ofType('veto'),
       pauses: ofType('pause').map((row) => ({ pause: readPause(row), knownAt: row.received_at })),
       releases: RELEASE_TYPES.flatMap(ofType),

@@ -1,4 +1,5 @@
 import {
+  type BackupMatch,
   type KnownVote,
   type KnownVouch,
   type Admission,
@@ -34,6 +35,7 @@ export interface KnownFacts extends OverrideStatements {
   readonly admissions: readonly Admission[];
   /** The earliest admission or approval, in Unix ms; its signed time if earlier, as a node may receive it late. */
   readonly admittedAt: number | null;
+  readonly backupMatches: readonly BackupMatch[];
   /** Includes vetoes that an override has voided. */
   readonly vetoes: readonly StatementRow[];
   readonly pauses: readonly { readonly pause: GuardianStatement<'pause'>; readonly knownAt: number }[];

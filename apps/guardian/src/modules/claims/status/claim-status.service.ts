@@ -207,6 +207,7 @@ export class ClaimStatusService {
       stored: { status: claim.status, expiresAt: claim.expires_at },
       votes: facts.votes,
       ballots,
+      backupMatches: facts.backupMatches,
       isWithdrawn: facts.isWithdrawn,
       pausedAt: earliest(...facts.pauses.map(({ knownAt }) => knownAt)) ?? undefined,
       vetoes: await this.owners.placeVetoes(reader, facts.vetoes, rows),

@@ -1,4 +1,4 @@
-import { releaseDecision } from '@wardkeep/protocol/internal';
+import { isUnmatched, releaseDecision } from '@wardkeep/protocol/internal';
 import type { BackupSnapshot, ClaimSnapshot } from './claim-snapshot.js';
 
 /**
@@ -16,6 +16,7 @@ export function releaseVerdictOf({ claim, state, ballots }: ClaimSnapshot, backu
     ballots,
     backup: backup?.state ?? null,
     isClaimable: backup?.isClaimable === true,
+    isUnmatched: backup !== null && isUnmatched(backup),
     isVetoed: backup !== null && backup.vetoedBy.length > 0,
   };
   return releaseDecision(facts, now);

@@ -42,6 +42,7 @@ export class DecisionService {
       | 'dated-override'
       | 'override-revocation'
       | 'match'
+      | 'backup-match'
       | 'will-match'
       | 'hold'
     >,

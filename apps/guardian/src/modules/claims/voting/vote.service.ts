@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { signedDocuments, type VoteRequest } from '@wardkeep/operator';
+import { isGround, signedDocuments, type VoteRequest } from '@wardkeep/operator';
 import { FIXED_REASONS, ballotsOf, type StatementId } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, type Reads, type Tx } from '../../../platform/database/index.js';
@@ -14,6 +14,7 @@ import { DocumentCheckService } from '../identity/document-check.service.js';
 import { ClaimFactsService } from '../status/claim-facts.service.js';
 import { requireDecidable } from '../status/claim-snapshot.js';
 import { ClaimStatusService } from '../status/claim-status.service.js';
+import { BackupMatchService } from './backup-match.service.js';
 import { DecisionService } from './decision.service.js';
 
 /** Signs this guardian's votes. Repeating a decision returns the existing vote, so that the node never equivocates. */
@@ -30,13 +31,14 @@ export class VoteService {
     private readonly kinds: ClaimKindRegistry,
     private readonly floor: VersionFloorService,
     private readonly decisions: DecisionService,
+    private readonly matches: BackupMatchService,
   ) {}
 
   /**
    * @param request - The decision and, for an approval, the identity typed from the claimant's documents.
    * @param onSigned - Runs in the transaction that stores a new vote.
    * @throws ProblemError CLAIM_CLOSED, DEATH_NOT_STATED, IDENTITY_MISMATCH, IDENTITY_TRUNCATED, IDENTITY_UNREADABLE,
-   *   VOTE_AFTER_REJECT, NOT_ACTING, GUARDIAN_OUTDATED
+   *   VOTE_AFTER_REJECT, NOT_ACTING, GUARDIAN_OUTDATED, GROUND_MISMATCH, GROUNDS_EXHAUSTED
    */
   async vote(
     claimId: StatementId,
@@ -49,6 +51,10 @@ export class VoteService {
     const claim = requireDecidable(await this.claimStatus.getClaim(claimId), this.clock.now());
     const decided = await this.fieldsOf(claim, request);
     if (decision === 'approve' && (await this.findReplaced(this.db, claimId)) !== undefined) await this.floor.ensure();
+    const matches =
+      request.decision === 'approve' && request.match !== undefined
+        ? await this.matches.check(claim, request.match, operator, isGround(request.formerName?.proof))
+        : [];
     return this.db.write(async (tx) => {
       requireDecidable(await this.claimStatus.getClaim(claimId, tx), this.clock.now());
       const membership = await this.federation.current();
@@ -59,6 +65,8 @@ export class VoteService {
       if (decision === 'approve' && own.some(({ vote }) => vote.decision === 'reject')) {
         throw claimProblem('VOTE_AFTER_REJECT', 'this guardian has rejected the claim, and a rejection is final');
       }
+      // Before the vote, so that no node tells the claimant of an unmatched backup in between.
+      await this.matches.sign(tx, claim, matches, operator);
       // A vote that is cut off, or from an earlier epoch and not yet vouched for, is cast again.
       const counted = ballotsOf(own, vouches, membership).at(-1)?.votes ?? [];
       const same = counted.find(({ vote }) => vote.decision === decision);

@@ -71,6 +71,10 @@ export const operatorEn = {
   },
   override: { subject: 'An owner key is in doubt', text: 'Find out whether someone else has used an owner key' },
   match: { subject: 'An inheritance needs your match', text: 'Sign the match, so that the waiting period can start' },
+  'match-backup': {
+    subject: 'A backup needs matching',
+    text: 'Ask the claimant for the kit, or for the number or address that was enrolled.',
+  },
   'match-will': {
     subject: 'A will needs your match',
     text: 'Meet a claimant again, and confirm that a will is theirs',

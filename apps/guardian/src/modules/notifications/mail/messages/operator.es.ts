@@ -83,6 +83,10 @@ export const operatorEs: OperatorMessages = {
     text: 'Averiguar si otra persona ha usado la clave de un titular',
   },
   match: { subject: 'Una herencia necesita su cotejo', text: 'Firmar el cotejo para que empiece el plazo de espera' },
+  'match-backup': {
+    subject: 'Hay que cotejar una copia',
+    text: 'Pedir al solicitante el kit, o el número o la dirección que se registró.',
+  },
   'match-will': {
     subject: 'Un testamento necesita su cotejo',
     text: 'Reunirse de nuevo con un solicitante y confirmar que un testamento es suyo',

@@ -1,0 +1,68 @@
+/** When a matched backup may still hold a seed that someone else chose (docs/protocol/by-name.md#doubts). */
+import { earliest } from '../../times.js';
+import type { ClaimedVersion } from '../claimed-versions.js';
+import { keyChainsOf, keyChangesOf, takeOversOf } from '../owner/key-chain.js';
+import { madeAt, type ClaimRecord, type ItemRecord } from '../owner/records.js';
+import type { SeedDoubt } from '../seed-doubt.js';
+import { countedMatches } from './backup-match.js';
+
+/** Adds its doubt to each version that needs a match. The gravest comes first. */
+export function withDoubts(versions: readonly ClaimedVersion[], claim: ClaimRecord): readonly ClaimedVersion[] {
+  if (versions.every(({ byName }) => byName === null)) return versions;
+  const hasSeveralKeys = doSeveralOwnersFit(versions, claim);
+  const findDoubt = (version: ClaimedVersion): SeedDoubt | null => {
+    if (isAfterLoss(version)) return 'after-loss';
+    if (hasSeveralKeys || wasLeftUnrenewed(version, claim)) return 'several-keys';
+    return restsOnContactOnly(version, claim) ? 'contact-only' : null;
+  };
+  return versions.map((version) =>
+    version.byName === null ? version : { ...version, byName: { ...version.byName, doubt: findDoubt(version) } },
+  );
+}
+
+/** A planter can enrol her number too, but has neither her kit nor her face. Of t guardians who say so, one is honest. */
+function restsOnContactOnly({ backupId }: ClaimedVersion, claim: ClaimRecord): boolean {
+  return claim.ballots.every((ballot) => {
+    const counted = [...countedMatches(ballot, claim, backupId)];
+    const sure = counted.filter(([, own]) => own.some(({ ground }) => ground !== 'contact'));
+    return !ballot.config.size.hasRecoverQuorum(sure.map(([index]) => index));
+  });
+}
+
+/** Whoever has her phone can replace the seed. The earliest date counts, so that no guardian can hide a later version. */
+function isAfterLoss({ byName, record, manifestId, isSuspect }: ClaimedVersion): boolean {
+  const lostAt = earliest(...(byName?.matches ?? []).map((each) => each.lostAt));
+  const version = record.versions.find((each) => each.manifestId === manifestId);
+  return isSuspect || (lostAt !== null && version !== undefined && madeAt(record, version) >= lostAt);
+}
+
+/** At most one of several owners is the claimant. A backup fits once t guardians have matched it, so one cannot raise a doubt. */
+function doSeveralOwnersFit(versions: readonly ClaimedVersion[], claim: ClaimRecord): boolean {
+  const fits = ({ backupId, byName }: ClaimedVersion): boolean =>
+    byName !== null &&
+    claim.ballots.some((each) => each.config.size.hasRecoverQuorum(countedMatches(each, claim, backupId).keys()));
+  const fitting = new Set(versions.filter(fits).map(({ backupId }) => backupId));
+  if (fitting.size < 2) return false;
+  const items = [...new Set(versions.map(({ record }) => record))].map((item) => beforeTakeOver(item, claim));
+  return keyChainsOf(items).filter((chain) => chain.items.some(({ backupId }) => fitting.has(backupId))).length > 1;
+}
+
+/** A recovery installs one key on all that it opens, which would make a planter and his victim one owner. */
+function beforeTakeOver(item: ItemRecord, { claimId }: ClaimRecord): ItemRecord {
+  const isOthers = (each: { readonly claimId: string }): boolean => each.claimId !== claimId;
+  const own = keyChangesOf(item).find((each) => each.backupId === item.backupId && !isOthers(each));
+  return {
+    ...item,
+    ownerKey: own?.from ?? item.ownerKey,
+    takeOvers: item.takeOvers.filter(isOthers),
+    history: item.history && { ...item.history, keyChanges: item.history.keyChanges.filter(isOthers) },
+  };
+}
+
+/**
+ * An app renews what it has recovered, unless it doubts the seed. That doubt must outlast the claim: if she loses her next
+ * phone too, the thief's version is older than that loss, and the planter's is under her own key.
+ */
+function wasLeftUnrenewed({ record, manifestId }: ClaimedVersion, { claimId }: ClaimRecord): boolean {
+  return takeOversOf(record).some((each) => each.claimId !== claimId && each.manifestId === manifestId);
+}
