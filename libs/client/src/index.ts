@@ -167,9 +167,10 @@ export { joinStatus, type JoinStatusReport } from './executor/join-status.js';
 
 // Fedimint wallets
 export { checkWallets } from './wallet/check-wallets.js';
+export { fetchGuardianWarning, type GuardianWarning } from './wallet/guardian-warning.js';
 export { fetchGuardians, joinedGuardians, type FederationGuardians, type GuardianContact } from './wallet/guardians.js';
 export { protectWallet } from './wallet/protect-wallet.js';
 export { restoreWallet } from './wallet/restore-wallet.js';
 export type { WalletNotice } from './wallet/notices.js';
 export type { ProtectedWallet, ProtectWalletRequest } from './wallet/protection.js';
-export type { RestoredWallet, RestoreWalletRequest, WalletRestore } from './wallet/restoration.js';
+export type { DoubtedBackup, RestoredWallet, RestoreWalletRequest, WalletRestore } from './wallet/restoration.js';

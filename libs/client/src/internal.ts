@@ -141,6 +141,7 @@ export * from './secrets/seed-text.js';
 export * from './secrets/shifted-seed.js';
 export * from './secrets/word-lists.js';
 export * from './wallet/check-wallets.js';
+export * from './wallet/guardian-warning.js';
 export * from './wallet/guardians.js';
 export * from './wallet/notices.js';
 export * from './wallet/protect-wallet.js';

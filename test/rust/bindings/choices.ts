@@ -6,7 +6,7 @@ export const CALLS: Readonly<Record<string, readonly string[]>> = {
   wallet: ['parseFedimintWallet', 'encodeFedimintWallet', 'mergeFedimintInvites', 'findFedimintInvite'],
   heirs: ['join', 'nameExecutors', 'generateSecretPhrase'],
   guardians: ['fetchGuardians', 'joinedGuardians'],
-  protect: ['protectWallet', 'canEnrolWithoutSpare'],
+  protect: ['protectWallet', 'fetchGuardianWarning', 'canEnrolWithoutSpare'],
   check: ['checkWallets'],
   respond: [
     'checkIn',
@@ -21,7 +21,7 @@ export const CALLS: Readonly<Record<string, readonly string[]>> = {
     'chooseConditions',
   ],
   restore: ['restoreWallet', 'otherSpellings'],
-  finish: ['restoreDeletedWill', 'finishRecovery', 'withdrawClaim', 'dropClaim'],
+  finish: ['answerDoubt', 'restoreDeletedWill', 'finishRecovery', 'withdrawClaim', 'dropClaim'],
 };
 
 /** Names for anonymous types, in place of the owner's name followed by the member's. */
@@ -31,6 +31,13 @@ export const NAMES: Readonly<Record<string, string>> = {
   PlanExecutors: 'PlanExecutor',
   PlanExecutorIdentity: 'IdentityInput',
   NamedExecutorsNamed: 'PolicyExecutor',
+  ProtectWalletRequestLock: 'Lock',
+  AnswerDoubtAnswer: 'DoubtAnswer',
+  GuardianWarningReason: 'WarningReason',
+  WalletNoticeCause: 'PutOffReason',
+  WalletNoticeDoubt: 'SeedDoubt',
+  ClaimedBackupStatusDoubt: 'SeedDoubt',
+  DoubtedBackupDoubt: 'SeedDoubt',
   ProtectWalletRequestPolicy: 'RecoveryPolicy',
   InheritanceToEnrolPolicy: 'InheritancePolicy',
   InheritancePolicyExecutors: 'PolicyExecutor',
@@ -63,7 +70,7 @@ export const GIVEN: Readonly<Record<string, string>> = {
 export const SHOWN = [
   /^(id|\w+Id|backup|conditions|insteadOf|digest|nonce)$/,
   /^(app|fileName|fingerprint|kind|label|message|words)$/,
-  /^(contact|dateOfBirth|givenNames|language|mail|name|surname)$/,
+  /^(contact|country|dateOfBirth|givenNames|language|mail|name|surname)$/,
 ];
 
 /** All other numbers are counts or times, and become `u64`. */

@@ -97,7 +97,13 @@ const DOCS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     sr: 'Serbian.',
     uk: 'Ukrainian.',
   },
+  DoubtAnswer: {
+    '': "The owner's answer about a doubted backup.",
+    moved: 'Its funds are in a new wallet, so the backup is closed.',
+    'not-mine': "It is someone else's, and stays open to them.",
+  },
   InheritancePolicy: { '': "The owner's conditions for a release to her heirs." },
+  Lock: { '': 'What locks a backup in place of memorable information.', name: "The owner's name and date of birth." },
   NameExecutorsOptions: {
     '': 'Options of `nameExecutors`.',
     before: 'The previous plan. An executor who stays keeps his digest, which avoids the wait of a looser policy.',
@@ -152,6 +158,13 @@ const DOCS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     unchanged: 'The backup already held this wallet.',
     updated: 'It stored a new version of the backup.',
   },
+  PutOffReason: {
+    'act-pending': 'Guardians have yet to confirm a request of the owner.',
+    claim: 'Someone claims the backup, or has opened it.',
+    'death-notice': "The owner's death has been reported.",
+    'too-soon': 'The wallet has updated the backup within the last 7 days.',
+    unreachable: 'A guardian could not be reached.',
+  },
   RecoveryPolicy: { '': "The owner's conditions for her own recovery. A missing one is the federation's." },
   ReleaseStatus: {
     '': 'Whether a claim can open a backup.',
@@ -167,6 +180,11 @@ const DOCS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     walletNumber: "The `wallet-number` of Fedimint's derivation path. Another one opens another wallet.",
   },
   SecretToEnrol: { bytes: 'The secret itself.' },
+  SeedDoubt: {
+    'after-loss': 'It was saved after she lost her phone.',
+    'contact-only': 'Guardians matched it only on a number or an address, which a planter can enrol too.',
+    'several-keys': 'Backups of several owner keys fit the claimant.',
+  },
   StopReason: {
     '': 'Why a restore cannot go on.',
     'after-release': 'The backup was saved after a release to this claim, and needs a new claim.',
@@ -185,6 +203,7 @@ const DOCS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   Unlock: {
     '': "What a claimant needs besides the guardians' approval.",
     memorable: "The owner's memorable information.",
+    name: 'Nothing, but guardians must match the backup to the claim.',
     phrase: 'The phrase for heirs.',
     quorum: 'Nothing.',
   },
@@ -192,7 +211,9 @@ const DOCS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     aheadMs: "How far the device's clock is ahead; negative if it is behind.",
     answerBy: 'She must check in before this time.',
     at: 'When it happened, if that is known.',
+    cause: 'What it waits for.',
     code: 'The error that was in the way.',
+    doubt: 'Why it may not be hers.',
     from: 'Since when guardians believe that the key is in the wrong hands.',
     guardians: 'How many guardians should hold a part.',
     healthy: 'How many proved that they do.',
@@ -212,6 +233,16 @@ const DOCS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     stopped: 'Waiting will not help. Show the `reason`; only the user may ask for `startsAgain`.',
     waiting: 'Guardians have yet to approve, or a delay runs. Show the `words`, and call again later.',
     wallets: 'Save each, then recover its federations.',
+  },
+  WalletToSweep: {
+    app: 'The app that made the backup.',
+    walletNumber: "The `wallet-number` of Fedimint's derivation path.",
+  },
+  WarningReason: {
+    '': 'Why guardians may hold a seed without a sentence only if the user agrees.',
+    'has-sentence': 'The seed has a backup with a sentence, which would no longer protect it.',
+    'other-federation': 'The wallet has a federation whose meta is not known to name these guardians.',
+    'unknown-seed': 'The seed may hold money that this wallet does not know of.',
   },
 };
 

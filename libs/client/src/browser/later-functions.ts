@@ -38,6 +38,7 @@ export { rehearse } from '../owner/rehearse.js';
 export { sendMailCode } from '../owner/send-mail-code.js';
 export { testSecretPhrase } from '../owner/test-secret-phrase.js';
 export { checkWalletsWith } from '../wallet/check-wallets.js';
+export { fetchGuardianWarning } from '../wallet/guardian-warning.js';
 export { fetchGuardians, joinedGuardians } from '../wallet/guardians.js';
 export { protectWallet } from '../wallet/protect-wallet.js';
 export { restoreWallet } from '../wallet/restore-wallet.js';

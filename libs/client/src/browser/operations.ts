@@ -119,6 +119,7 @@ export const OPERATIONS = {
   dropClaim: exclusive(1),
   fetchGuardians: shared(1),
   joinedGuardians: shared(1),
+  fetchGuardianWarning: shared(1),
   protectWallet: exclusive(1),
   restoreWallet: exclusive(1),
   checkWallets: shared(1),

@@ -122,6 +122,7 @@ export const ownerDefaults = later('ownerDefaults');
 export const rehearse = later('rehearse');
 export const fetchGuardians = later('fetchGuardians');
 export const joinedGuardians = later('joinedGuardians');
+export const fetchGuardianWarning = later('fetchGuardianWarning');
 export const protectWallet = later('protectWallet');
 export const restoreWallet = later('restoreWallet');
 

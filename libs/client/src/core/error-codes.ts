@@ -81,7 +81,7 @@ export const CLIENT_ERROR_CODES = [
   'CONDITIONS_UNCONFIRMED',
   /** A claim is open under the owner's name. Ask her, veto it or confirm that it is hers, and repeat the call. */
   'CLAIM_OPEN',
-  /** A claim or a death notice stands against the owner, so an unattended update was not made. Try again later, or ask her. */
+  /** An unattended update was not made, because of a claim, a death notice or a wallet's recent update. Try again later. */
   'UPDATE_PUT_OFF',
   /** Someone else may have chosen this backup's seeds. Open it only to move its funds, and enrol the new seed as a new backup. */
   'SEED_DOUBTED',
@@ -112,6 +112,8 @@ export const CLIENT_ERROR_CODES = [
   'PHRASE_UNCONFIRMED',
   /** The backup may hold a Fedimint federation, API secret or guardians that the wallet lacks. */
   'INVITES_DROPPED',
+  /** The guardians could take money that the user has not agreed to trust them with. Show `fetchGuardianWarning`. */
+  'GUARDIANS_UNCONFIRMED',
 ] as const;
 
 export type ClientErrorCode = (typeof CLIENT_ERROR_CODES)[number];

@@ -289,6 +289,7 @@ const EXEMPT: readonly OperationName[] = [
   'exportState',
   'federation',
   'fetchGuardians',
+  'fetchGuardianWarning',
   'findAppHome',
   'findFederation',
   'finishRecovery',

@@ -13,20 +13,28 @@ import { checkUp } from '../check-up/check-up.js';
 import { exposuresOf } from '../owner/answers.js';
 import { pendingActsOf } from '../owner/acts/pending-acts.js';
 import { mailOf } from '../owner/confirm-mail.js';
+import { getOwnerKey } from '../owner/owner-key.js';
+import { readPlan } from '../owner/read-policy.js';
 import { unfinishedChangesIn } from '../owner/life-events/unfinished-changes.js';
 import { refreshFederation } from '../core/refresh-federation.js';
 import { addSummaries } from './add-summaries.js';
+import { isMoot, sweepNotices } from './doubted-backups.js';
 import { isGone, withWallet } from './gone-notices.js';
 import { findWalletBackup, isUpToDate } from './held-wallet.js';
 import { inTurn } from './in-turn.js';
+import { keepCurrent } from './keep-current.js';
 import { byUrgency, checkUpNotices, pendingNotice, type WalletNotice } from './notices.js';
+import { hasPhoneNumber } from './owner-contact.js';
 import { codeOf, finishPending, finishRestores, type Exclusively } from './pending-work.js';
-import { hasPhrase } from '../owner/version-locks.js';
+import { hasNameLock, hasPhrase } from '../owner/version-locks.js';
 
 /**
  * Finishes pending work, runs a check-up, and returns what the user must be shown, most urgent first. Call it whenever
  * the app starts or returns to the foreground: a claim may wait only days, so a check-up is always due. Do not block the
  * app on it, because silent guardians take a while to time out.
+ *
+ * It also updates a backup that is locked by a name, at most once a week, and never during a claim or a death notice. That is
+ * signed as unattended, and is no sign of life.
  *
  * Offline, it returns what the device knows and an `unchecked` notice. It signs no veto or check-in.
  *
@@ -59,14 +67,23 @@ export async function checkWalletsWith(
   const unfinished = [...(await finishPending(context, exclusively)), ...(await finishRestores(context, valid))];
   const federations = new Set((await readState(context)).backups.map(({ federationId }) => federationId));
   const found = (await Promise.all([...federations].map((id) => checkFederation(context, id)))).flat();
+  const readable = wallets.map((each) => ('type' in each ? null : each));
+  const before = await readState(context);
+  const putOff = await keepCurrent(context, readable, found, exclusively);
   const state = await readState(context);
   // A busy store must not hide a claim, and the next start tries again.
   await addSummaries(context, state, valid).catch(codeOf);
   const gone = found.filter(isGone).map(({ backupId }) => backupId);
-  const readable = wallets.map((each) => ('type' in each ? null : each));
+  const byPhone = await reachedByPhone(state);
+  const updated = state.backups.filter(({ manifest }) => before.backups.every((old) => old.manifest !== manifest));
+  const isSettled = (notice: WalletNotice): boolean =>
+    (notice.type === 'no-warning' && byPhone.includes(notice.backupId)) ||
+    (notice.type === 'heirs-blocked' && updated.some(({ backupId }) => backupId === notice.backupId));
   const reported = found.flatMap((each) => withWallet(each, state, readable, gone));
   // An update would fail for a backup that another device has renewed.
-  const replaced = found.flatMap((each) => (each.type === 'replaced' ? each.backupId : []));
+  const replaced = [...found, ...putOff].flatMap((each) =>
+    each.type === 'replaced' || each.type === 'put-off' ? each.backupId : [],
+  );
   const stored = await storedNotices(state, wallets, gone);
   const known = stored.filter((each) => each.type !== 'outdated' || !replaced.includes(each.backupId));
   const resumable = unfinished.filter((each) => each.type !== 'pending' || !gone.includes(each.backupId));
@@ -76,7 +93,22 @@ export async function checkWalletsWith(
   const changes = (await unfinishedChangesIn(state, context.clock.now(), gone)).map(
     ({ subject, federationId, backupId }) => ({ type: 'change-unfinished', subject, federationId, backupId }) as const,
   );
-  return [...resumable, ...known, ...changes, ...reported.filter((each) => !isKnown(each))].sort(byUrgency);
+  return [
+    ...resumable,
+    ...known,
+    ...putOff,
+    ...sweepNotices(state, readable),
+    ...changes,
+    ...reported.filter((each) => !isKnown(each)),
+  ]
+    .filter((each) => !isSettled(each) && !isMoot(state, each))
+    .sort(byUrgency);
+}
+
+/** The ids of the backups whose owner a guardian can call or message. */
+async function reachedByPhone(state: DeviceState): Promise<string[]> {
+  const plans = await Promise.all(state.backups.map((each) => readPlan(each, getOwnerKey(state, each))));
+  return state.backups.filter((_, at) => hasPhoneNumber(plans[at] ?? null)).map(({ backupId }) => backupId);
 }
 
 /** A malformed wallet becomes a notice, because an error would hide a claim on any other. */
@@ -133,6 +165,7 @@ async function storedNotices(
             wallet,
             invites: held.added,
             needsPhrase: hasPhrase(held.version),
+            ...(hasNameLock(held.version) && { isLockedByName: true }),
           },
         ];
   });

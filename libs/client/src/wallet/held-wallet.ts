@@ -42,6 +42,22 @@ export function findHeld<Version extends Pick<StoredBackup, 'backupId' | 'conten
 export const hasRecoveryPath = ({ manifest }: Pick<StoredBackup, 'manifest'>): boolean =>
   parseEnvelopeOf(manifest, 'manifest').body.header.paths.recovery !== undefined;
 
+/** A check value can only be tested for one wallet number at a time, and apps count from 0. */
+const TESTED_WALLET_NUMBERS = 16;
+
+/** Whether a version has the wallet's mnemonic, as a seed or as one of this app's wallets. */
+export function holdsSeed(
+  { backupId, contents }: Pick<StoredBackup, 'backupId' | 'contents'>,
+  wallet: FedimintWallet,
+): boolean {
+  const numbers = [wallet.walletNumber, ...Array.from({ length: TESTED_WALLET_NUMBERS }, (_, at) => at)];
+  return (contents?.secrets ?? []).some(({ kind, check }) =>
+    kind === FEDIMINT_WALLET_KIND && check !== undefined
+      ? numbers.some((walletNumber) => isCheckOf(check, backupId, { ...wallet, walletNumber }))
+      : check === plainCheckOf(backupId, wallet.mnemonic),
+  );
+}
+
 /** Leaves out wills, the backups that this device has deleted, and the ids in `except`. */
 export const findWalletBackup = (
   { backups }: DeviceState,

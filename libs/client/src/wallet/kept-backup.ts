@@ -56,16 +56,17 @@ export function requireConsent({ stored, standing }: GoneBackup, { insteadOf }: 
   );
 }
 
-/** Her recovery conditions and warning address as this device last set them. The guardians' may be a thief's. */
+/** Her recovery conditions and ways to reach her as this device last set them. The guardians' may be a thief's. */
 export async function formerSettings(
   context: ClientContext,
   { backupId, federationId, ownerKey, policy: signed }: StoredBackup,
   request: ProtectWalletRequest,
-): Promise<Pick<ProtectWalletRequest, 'policy' | 'mail' | 'language'>> {
+): Promise<Pick<ProtectWalletRequest, 'policy' | 'contact' | 'mail' | 'language'>> {
   // She has not confirmed the conditions of a restore.
   if (parseEnvelopeOf(signed, 'policy').body.signer.key !== ownerKey) return {};
   const { paths, plan } = await readPolicy(context, backupId, federationId);
   const policy = request.policy ?? paths.recovery;
   const mail = request.mail ?? (request.plan && findOwnerMail(request.plan)) ?? (plan && findOwnerMail(plan));
-  return { policy, mail: mail ?? undefined, language: request.language ?? (request.plan ?? plan)?.owner.language };
+  const { contact, language } = (request.plan ?? plan)?.owner ?? {};
+  return { policy, contact, mail: mail ?? undefined, language: request.language ?? language };
 }

@@ -5,12 +5,14 @@ import {
   type FederationSize,
   backupIdField,
   type AwaitedGuardians,
+  type SeedDoubt,
 } from '@wardkeep/protocol/internal';
 import { claimOverview } from '../device/views.js';
 import type { DeviceState, StoredBackup } from '../core/index.js';
 import { findActs, type ActType, type PendingAct } from '../owner/acts/pending-acts.js';
 import { lacksMailSender, type BackupHealth, type CheckUpResult } from '../owner/health/result.js';
 import { liveClaims } from '../check-up/seen-claims.js';
+import type { PutOffReason } from './update-by-name.js';
 
 /** If a taken-over, deleted or lost backup has a `wallet`, then `wallets[wallet]` needs `protectWallet` with `insteadOf`. */
 type BackupNotice =
@@ -34,6 +36,11 @@ type BackupNotice =
    * can pause a claim from its warning mail. Otherwise she imports her new device's state, or backs up with `mayMakeNewKey`.
    */
   | { type: 'overridden'; from: number }
+  /**
+   * Someone else may know the seeds of this restored backup. Get them from `restoreWallet`, move their funds, and call `answerDoubt`.
+   * If it has a `wallet`, the app uses such a seed as its own, and must stop.
+   */
+  | { type: 'sweep-unfinished'; doubt: SeedDoubt; wallet?: number }
   /** Her veto was sent, but too few guardians have confirmed it. The claim may go on, so she should call them. */
   | { type: 'veto-pending'; claimId: string }
   /** Someone has reported her death. `checkIn` refutes it. */
@@ -63,12 +70,21 @@ type BackupNotice =
   | { type: 'change-unfinished'; subject: 'heir' | 'memorable' | 'phrase' | 'known-phrase' | 'mail' }
   /** The backup was made `withoutSpare`, and still has none. She must keep her own copy. */
   | { type: 'no-spare' }
-  /** No mail would warn her of a claim. */
+  /** Neither a mail nor a guardian's message would warn her of a claim. */
   | { type: 'no-warning'; reason: 'no-address' | 'no-sender' }
   /** An interrupted backup or update. Unless it `isWaiting` for guardians, it needs `protectWallet`. */
   | { type: 'pending'; isWaiting: boolean; code: string | null }
   /** The backup of `wallets[wallet]` needs `protectWallet`. It lacks `invites`; null if the device cannot tell which. */
-  | { type: 'outdated'; wallet: number; invites: readonly string[] | null; needsPhrase: boolean };
+  | {
+      type: 'outdated';
+      wallet: number;
+      invites: readonly string[] | null;
+      needsPhrase: boolean;
+      /** Set if it needs no memorable information. Show any `fetchGuardianWarning`, and pass its `consent`. */
+      isLockedByName?: true;
+    }
+  /** The backup of `wallets[wallet]` is out of date, and a later `checkWallets` updates it. The earlier version still opens. */
+  | { type: 'put-off'; wallet: number; cause: PutOffReason };
 
 type FederationNotice =
   /** Claims and health are unknown, usually because the device is offline. Earlier notices may still hold. */
@@ -110,6 +126,7 @@ const URGENCY: Readonly<Record<WalletNotice['type'], number>> = {
     overridden: 1,
     'taken-over': 1,
     released: 2,
+    'sweep-unfinished': 2,
     'may-be-opened': 2,
     'veto-pending': 2,
     'death-notice': 3,
@@ -122,7 +139,7 @@ const URGENCY: Readonly<Record<WalletNotice['type'], number>> = {
     'restore-unfinished': 6,
   },
   ...{ invalid: 7, unprotected: 7, outdated: 8, pending: 9, unhealthy: 10, 'winding-down': 11, 'clock-wrong': 12 },
-  ...{ 'change-unfinished': 8, 'no-spare': 9, unchecked: 13, 'no-warning': 14 },
+  ...{ 'change-unfinished': 8, 'no-spare': 9, 'put-off': 9, unchecked: 13, 'no-warning': 14 },
 };
 
 export const byUrgency = (a: WalletNotice, b: WalletNotice): number => URGENCY[a.type] - URGENCY[b.type];

@@ -3,14 +3,24 @@ import { mergeFedimintInvites, type BackupSecret } from '@wardkeep/protocol/inte
 import { claimStatus, type ClaimStatusReport } from '../claimant/claim-status.js';
 import { getStoredClaim } from '../claimant/claim/claim-session.js';
 import { recoverReviewed, type Recovered } from '../claimant/recover.js';
-import { restoreBackups } from '../claimant/restore-backups.js';
+import { restoreBackups, type RestoreBackupsInput } from '../claimant/restore-backups.js';
 import type { ClientContext } from '../core/index.js';
 import { isInviteNote } from './held-wallet.js';
 import { appsIn, countRemaining, leftBackups } from './other-apps.js';
 import { readWallets } from './read-wallets.js';
 import type { OpenedItem, RestoredStep, RestoreWalletRequest } from './restoration.js';
+import { canOpen } from './restore-step.js';
 
-type OpenRequest = RestoreWalletRequest & Record<'claimId' | 'memorable', string>;
+type OpenRequest = RestoreWalletRequest & Record<'claimId', string>;
+
+/** @param backup - a manifest id or a backup id */
+const versionsOf = ({ backups }: ClaimStatusReport, backup: string) =>
+  backups.filter(({ manifestId, backupId }) => backup === manifestId || backup === backupId);
+
+export function needsWords(report: ClaimStatusReport, backup: string): boolean {
+  const versions = versionsOf(report, backup);
+  return versions.length === 0 || versions.some(({ unlock }) => unlock !== 'name');
+}
 
 const isLeft = ({ ownership }: Recovered): boolean => ownership.status === 'unchanged' && ownership.error === undefined;
 
@@ -25,6 +35,7 @@ export async function openWallets(
   before: ClaimStatusReport,
 ): Promise<RestoredStep> {
   const { claimId, memorable, conditions } = request;
+  const hasWords = typeof memorable === 'string';
   const app = request.app.trim();
   const claim = await getStoredClaim(context, claimId);
   const ownKeys = new Set(before.items?.flatMap(({ status, madeBy }) => (status === 'restored' ? madeBy : [])));
@@ -36,7 +47,8 @@ export async function openWallets(
   };
   const open = (backup: string): Promise<Recovered> =>
     recoverReviewed(context, {
-      ...{ claimId, memorable, backup },
+      ...{ claimId, backup },
+      ...(hasWords && needsWords(before, backup) && { memorable }),
       ...(backup === first && { isOwnVersion: request.isOwnVersion === true }),
       // The id is that of one backup's policy, and the others ignore it.
       ...(conditions !== undefined && { conditions }),
@@ -47,7 +59,9 @@ export async function openWallets(
       },
     });
   const status = () => claimStatus(context, claimId);
-  const result = await restoreBackups({ backup: first, open, status, except: leftBackups(claim, before) });
+  const input = { backup: first, open, status, except: leftBackups(claim, before) };
+  const isDoubted = versionsOf(before, first).some(({ doubt }) => doubt !== undefined);
+  const result = await (isDoubted ? openDoubted(input, before) : restoreBackups(input));
   const opened: Recovered[] = [];
   for (const each of result.opened) {
     // It was opened before the wallet that shows whose it is.
@@ -57,22 +71,53 @@ export async function openWallets(
   }
   const { report, stopped } = result;
   const shown = result.opened.filter(isLeft).map(({ backupId }) => backupId);
-  const read = opened.map((each) => ({ item: itemOf(claimId, each), ...readWallets(each.secrets) }));
+  const read = opened.map((each) => {
+    const { wallets, others: secrets } = readWallets(each.secrets);
+    const described = wallets.map((wallet) => ({
+      ...wallet,
+      federations: mergeFedimintInvites(wallet.invites),
+      isSameApp: wallet.app === app,
+    }));
+    return { item: itemOf(claimId, each), doubt: each.doubt, wallets: described, secrets };
+  });
+  const trusted = read.filter(({ doubt }) => doubt === undefined);
   return {
     status: 'restored',
-    wallets: read.flatMap(({ item, wallets }) =>
-      wallets.map((wallet) => ({
-        ...item,
-        ...wallet,
-        federations: mergeFedimintInvites(wallet.invites),
-        isSameApp: wallet.app === app,
-      })),
+    wallets: trusted.flatMap(({ item, wallets }) => wallets.map((wallet) => ({ ...item, ...wallet }))),
+    doubted: read.flatMap(({ item, doubt, wallets: walletsToSweep, secrets }) =>
+      doubt === undefined ? [] : [{ ...item, doubt, walletsToSweep, secrets }],
     ),
-    others: read.flatMap(({ item, others: secrets }) => (secrets.length === 0 ? [] : [{ ...item, secrets }])),
+    others: trusted.flatMap(({ item, secrets }) => (secrets.length === 0 ? [] : [{ ...item, secrets }])),
     remaining: report && countRemaining(await getStoredClaim(context, claimId), report, shown),
     fromOtherDevices: report?.items?.filter((item) => item.isOfOtherKey && item.deletedAt === undefined).length ?? null,
     ...(stopped && { error: stopped.error }),
   };
+}
+
+/**
+ * Opens every doubted backup, since she cannot tell which of them has her money. One that a planter has sealed wrongly stops no other.
+ *
+ * @throws as `recover`, if none opens
+ */
+async function openDoubted({ backup, open, status, except = [] }: RestoreBackupsInput, before: ClaimStatusReport) {
+  const skipped = [...except, versionsOf(before, backup)[0]?.backupId];
+  const further = (before.items ?? [])
+    .filter((item) => item.doubt !== undefined && canOpen(item) && item.deletedAt === undefined)
+    .map(({ backupId }) => backupId)
+    .filter((id) => !skipped.includes(id) && versionsOf(before, id).length === 1);
+  const opened: Recovered[] = [];
+  const failures: { readonly error: unknown }[] = [];
+  for (const each of [backup, ...further])
+    await open(each).then(
+      (recovered) => opened.push(recovered),
+      (error: unknown) => failures.push({ error }),
+    );
+  if (opened.length === 0) throw failures[0]?.error;
+  const report = await status().catch((error: unknown) => {
+    failures.push({ error });
+    return null;
+  });
+  return { opened, report, stopped: failures[0] ?? null };
 }
 
 /** The caller has the secrets already, so a failure is only one of the take-over. */

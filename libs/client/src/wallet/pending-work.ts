@@ -13,10 +13,12 @@ import {
   type StoredBackup,
   type StoredClaim,
 } from '../core/index.js';
-import { findObstacle } from '../owner/enrolment/stored-enrolment.js';
+import { isDoubted } from '../owner/doubted.js';
+import { findObstacle, isUnattendedVersion } from '../owner/enrolment/stored-enrolment.js';
 import { finishesByItself, isRecent } from '../owner/finish-enrolments.js';
 import { isSamePerson } from '../owner/life-events/same-person.js';
 import { resumeEnrolment } from '../owner/resume-enrolment.js';
+import { finishSwept } from './doubted-backups.js';
 import { findHeld } from './held-wallet.js';
 import type { WalletNotice } from './notices.js';
 import { countRemaining } from './other-apps.js';
@@ -36,6 +38,8 @@ export async function finishPending(context: ClientContext, exclusively: Exclusi
   const notices: WalletNotice[] = [];
   for (const pending of state.enrolments) {
     const { federationId, backupId, manifest } = pending;
+    // An unattended update goes on only after this start's check-up, and asks nothing of the user.
+    if (isUnattendedVersion(pending)) continue;
     const now = context.clock.now();
     const isSigned = pending.commit !== null && isRecent(pending, now) && findObstacle(state, pending) === null;
     const isDue = isSigned || finishesByItself(pending, state, now);
@@ -72,12 +76,13 @@ export async function finishRestores(
 async function finishRestore(context: ClientContext, claim: StoredClaim, saved: readonly FedimintWallet[]) {
   const { claimId } = claim;
   if (claim.takeOvers.length === 0) return false;
+  await finishSwept(context, claim).catch(codeOf);
   // This also stores a take-over whose responses were lost. If it fails, the check-up reports why.
   const report = await claimStatus(context, claimId).catch(codeOf);
   const isLeft = typeof report !== 'string' && (countRemaining(claim, report) ?? 0) > 0;
   const { backups } = await readState(context);
   for (const { backupId, manifestId } of takeOversOf(claim))
-    if (backups.some((each) => each.backupId === backupId && holdsOnly(each, saved)))
+    if (backups.some((each) => each.backupId === backupId && !isDoubted(each) && holdsOnly(each, saved)))
       await finishRecovery(context, { claimId, backupId, manifestId }).catch(codeOf);
   return !isLeft && claimOverview(await getStoredClaim(context, claimId)).unsaved?.length === 0;
 }

@@ -21,6 +21,7 @@ import {
   openFederation,
 } from '../core/index.js';
 import { conditionsUnconfirmed } from '../owner/health/open-choice.js';
+import { requireUndoubted } from '../owner/doubted.js';
 import { enrol } from '../owner/enrol.js';
 import { findCommitted } from '../owner/enrolment/find-committed.js';
 import { isKeyReported } from '../owner/enrolment/refused-key.js';
@@ -31,26 +32,34 @@ import { joinAndEnrol } from '../owner/join-and-enrol.js';
 import { resumeEnrolment } from '../owner/resume-enrolment.js';
 import { distinctLabel, toLabel } from '../owner/secret-label.js';
 import { refreshFederation } from '../core/refresh-federation.js';
-import { findHeld, findWalletBackup, hasRecoveryPath } from './held-wallet.js';
+import { findReasonToAsk, guardiansUnconfirmed, hasAgreed } from './guardian-warning.js';
+import { findHeld, findWalletBackup, hasRecoveryPath, holdsSeed } from './held-wallet.js';
 import { inTurn } from './in-turn.js';
 import { fetchWalletBackup, formerSettings, requireConsent } from './kept-backup.js';
 import type { ProtectedWallet, ProtectWalletRequest } from './protection.js';
-import { renewedElsewhere, updateWallet } from './update-wallet.js';
+import { withContact } from './owner-contact.js';
+import { requireQuiet, updateByName } from './update-by-name.js';
+import { renewedElsewhere, updateWallet, wouldLose } from './update-wallet.js';
+import { hasNameLock } from '../owner/version-locks.js';
 import { lacksSpare } from '../owner/enrolment/spare.js';
 
 /**
  * Backs up a Fedimint wallet. Call it whenever the wallet has joined a federation, and again after a failure. If it
  * succeeds, guardians have confirmed that they hold this wallet for this device, and any `memorable` that was given opens it.
  *
- * The first call enrols, so have the user type the memorable information twice. Later calls rehearse it, which mails
- * her, and then update that backup with the same guardians, conditions and heirs. Another mnemonic, app or wallet number
+ * The first call enrols, with `lock: 'name'` or with memorable information, which the user types twice. Later calls update
+ * that backup with the same lock, guardians, conditions and heirs. They rehearse any memorable information, which mails her.
+ * Without `consent`, an update by name is signed as unattended, and is no sign of life. Another mnemonic, app or wallet number
  * gets a backup of its own.
  *
  * @example
  * ```ts
  * const wallet = { mnemonic, invites: ['fed1…'], app: 'Harbour Wallet', walletNumber: 0 };
- * await protectWallet(context, { wallet, invite: consensusMeta, identity, memorable, mail: 'anna@example.org' });
+ * const contact = '+254 712 345678';
+ * await protectWallet(context, { wallet, invite: consensusMeta, identity, contact, lock: 'name', isNewSeed: true });
  * ```
+ * @throws InputError GUARDIANS_UNCONFIRMED until she has agreed to `fetchGuardianWarning`; GROUND_MISSING, UPDATE_PUT_OFF
+ * @throws InputError SEED_DOUBTED for a mnemonic that `restoreWallet` returned as `doubted`
  * @throws WrongMemorableError with the rehearsals left; InputError MEMORABLE_MISSING, MEMORABLE_UNCONFIRMED,
  *   PHRASE_UNCONFIRMED; CONDITIONS_UNCONFIRMED after a restore, until `chooseConditions`
  * @throws ClaimOpenError until she has answered each open claim
@@ -59,15 +68,21 @@ import { lacksSpare } from '../owner/enrolment/spare.js';
  * @throws RefusedError OWNER_KEY_OVERRIDDEN if this device's key is reported stolen; nothing has changed. See `mayMakeNewKey`
  * @throws ProtocolError FEDIMINT_WALLET_INVALID; as `joinAndEnrol` and `rehearse`
  */
-export async function protectWallet(context: ClientContext, request: ProtectWalletRequest): Promise<ProtectedWallet> {
+export function protectWallet(context: ClientContext, request: ProtectWalletRequest): Promise<ProtectedWallet> {
+  return inTurn(context.store, () => protectInTurn(context, request));
+}
+
+/** As {@link protectWallet}, for a caller that holds the lock of this store. */
+export async function protectInTurn(context: ClientContext, request: ProtectWalletRequest): Promise<ProtectedWallet> {
   await cryptoReady();
+  if (request.lock !== undefined && ((request.lock as unknown) !== 'name' || typeof request.memorable === 'string'))
+    throw new InputError('INPUT_INVALID', "lock must be 'name', and takes no memorable information");
   const wallet = canonicalWallet(request.wallet);
   const encoded = encodeFedimintWallet(wallet);
   const secret = { label: 'Fedimint wallet', kind: FEDIMINT_WALLET_KIND, bytes: SecretBytes.from(encoded) };
   encoded.fill(0);
-  return inTurn(context.store, async () =>
-    withSpareState(context, await protectWithAnyKey(context, { ...request, wallet }, secret)),
-  ).finally(() => secret.bytes.wipe());
+  const result = await protectWithAnyKey(context, { ...request, wallet }, secret).finally(() => secret.bytes.wipe());
+  return withSpareState(context, result);
 }
 
 async function withSpareState(context: ClientContext, result: ProtectedWallet): Promise<ProtectedWallet> {
@@ -96,14 +111,17 @@ async function protect(
   secret: BackupSecret,
 ): Promise<ProtectedWallet> {
   const state = await readState(context);
+  for (const backup of state.backups) if (backup.doubt && holdsSeed(backup, request.wallet)) requireUndoubted(backup);
   const first = await fetchWalletBackup(context, request.wallet);
   const before = first.held?.version;
+  if (before !== undefined) requireSameLock(before, request);
+  const isResumedOnly = request.memorable === undefined && request.lock === undefined;
   const pending =
     before === undefined
-      ? // An uncommitted first attempt may be under other words than the user has typed now.
-        firstAttempts(state, request).findLast(({ commit }) => commit !== null || request.memorable === undefined)
+      ? // An uncommitted first attempt may be under other words or another name than the user has typed now.
+        firstAttempts(state, request).findLast(({ commit }) => commit !== null || isResumedOnly)
       : state.enrolments.find((each) => isSameBackup(each, before));
-  if (pending !== undefined) await resume(context, pending, request);
+  if (pending !== undefined) await resume(context, pending, request, before);
   const found = pending === undefined ? first : await fetchWalletBackup(context, request.wallet);
   if (found.held === null) {
     if (found.gone !== null) requireConsent(found.gone, request);
@@ -112,9 +130,18 @@ async function protect(
   if (found.isReplaced) throw renewedElsewhere();
   if (found.hasConditionsToChoose) throw conditionsUnconfirmed();
   const { held } = found;
-  const { backupId, backupVersion } = (await updateWallet(context, held, request, secret)) ?? held.version;
+  requireSameLock(held.version, request);
+  const update = hasNameLock(held.version) ? updateByName : updateWallet;
+  const { backupId, backupVersion } = (await update(context, held, request, secret)) ?? held.version;
   const status = before === undefined ? 'enrolled' : backupVersion === before.backupVersion ? 'unchanged' : 'updated';
   return { status, federationId: held.version.federationId, backupId, backupVersion };
+}
+
+/** A success would tell her that she has nothing to remember, or that a sentence protects her, when that is not so. */
+function requireSameLock(version: StoredBackup, { lock, memorable }: ProtectWalletRequest): void {
+  if (hasNameLock(version) && typeof memorable === 'string')
+    throw wouldLose('it is locked by her name, and a sentence protects only a new seed');
+  if (!hasNameLock(version) && lock === 'name') throw wouldLose('it has a sentence, which only renew can drop');
 }
 
 /** The pending first backups of the wallet, oldest first. */
@@ -125,11 +152,19 @@ const firstAttempts = ({ enrolments, backups }: DeviceState, { wallet }: Protect
   );
 
 /** Leaves a version that can no longer be committed, for the next one to replace. */
-async function resume(context: ClientContext, pending: StoredEnrolment, request: ProtectWalletRequest): Promise<void> {
+async function resume(
+  context: ClientContext,
+  pending: StoredEnrolment,
+  request: ProtectWalletRequest,
+  replaced: StoredBackup | undefined,
+): Promise<void> {
   if (findHeld([pending], request.wallet) === null)
     throw new InputError('CHANGE_NOT_CONFIRMED', 'a pending renewal replaces this wallet: resume or drop it first');
+  const isUnattended = hasNameLock(replaced ?? pending) && !hasAgreed(context, pending.federationId, request);
+  if (isUnattended && replaced !== undefined) requireQuiet(await readState(context), replaced);
   try {
-    if (isRecent(pending, context.clock.now())) await resumeEnrolment(context, pending.backupId, request);
+    if (isRecent(pending, context.clock.now()))
+      await resumeEnrolment(context, pending.backupId, { ...request, isUnattended });
     else await findCommitted(context, await refreshFederation(context, pending.federationId), pending);
   } catch (error) {
     if (!(error instanceof InputError && error.code === 'ENROLMENT_OUTDATED')) throw error;
@@ -142,10 +177,11 @@ async function enrolWallet(
   secret: BackupSecret,
   former: StoredBackup | undefined,
 ): Promise<ProtectedWallet> {
-  const { wallet, invite, memorable, otherSecrets = [], phrase, mayDropInvites, insteadOf, ...settings } = request;
+  const { wallet, invite, lock, otherSecrets = [], phrase, mayDropInvites, insteadOf, consent, ...settings } = request;
+  const memorable = lock === 'name' ? undefined : request.memorable;
   // `enrol` takes null, which a cancelled prompt returns, for a will.
-  if (typeof memorable !== 'string')
-    throw new InputError('MEMORABLE_MISSING', 'a first backup needs memorable information');
+  if (typeof memorable !== 'string' && lock !== 'name')
+    throw new InputError('MEMORABLE_MISSING', "a first backup needs memorable information, or lock: 'name'");
   const identity = request.identity ?? (former?.identity && identityInputOf(former.identity));
   const federationId =
     invite === undefined
@@ -154,12 +190,23 @@ async function enrolWallet(
   if (federationId === undefined || identity === undefined)
     throw new InputError('INPUT_INVALID', 'this wallet has no backup yet: give an invite and an identity');
   const state = await readState(context);
+  if (lock === 'name' && findReasonToAsk(state, request) !== null && !hasAgreed(context, federationId, request))
+    throw guardiansUnconfirmed();
   const earlier = new Set(firstAttempts(state, request).map(({ backupId }) => backupId));
   const known = state.backups.map(({ backupId }) => backupId);
   const taken = state.backups.map((each) => each.label);
   const label = settings.label ?? distinctLabel(toLabel(wallet.app), taken);
   const kept = former && (await formerSettings(context, former, request));
-  const options = { ...settings, ...kept, label, remembersName: true, secrets: [secret, ...otherSecrets] };
+  const reach = await withContact(context, { ...request, ...kept }, request.contact, federationId);
+  const options = {
+    ...settings,
+    ...kept,
+    ...reach,
+    lock,
+    label,
+    remembersName: true,
+    secrets: [secret, ...otherSecrets],
+  };
   try {
     const { backupId, backupVersion } = await (invite === undefined
       ? enrol(context, { ...options, federationId, identity, memorable })

@@ -8,12 +8,31 @@ type Settings = Pick<
   'label' | 'mail' | 'language' | 'policy' | 'plan' | 'inheritance' | 'minReceipts' | 'withoutSpare'
 >;
 
-/** Input to `protectWallet`. Only a first backup uses `invite`, `label`, `mail`, `language`, `policy`, `plan` and `inheritance`. */
+/** Input to `protectWallet`. Only a first backup uses `invite`, `label`, `contact`, `mail`, `language`, `policy`, `plan` and `inheritance`. */
 export interface ProtectWalletRequest extends Settings {
   /** With invites for every federation that it has joined, and for every guardian that it can name. */
   readonly wallet: FedimintWallet;
-  /** As typed. Without it, the call only finishes an interrupted one. */
+  /** The sentence that locks the backup, as typed. A first backup needs it or `lock`. */
   readonly memorable?: string | undefined;
+  /**
+   * Locks a first backup by her name, so that she has nothing to remember and `checkWallets` keeps it current. Enough dishonest
+   * or deceived guardians can open it. It needs `contact` or `mail`, and `consent` unless `fetchGuardianWarning` has none.
+   */
+  readonly lock?: 'name' | undefined;
+  /**
+   * Her phone number as she types it, or her mail address. Guardians warn her there, and she states it when she claims a
+   * backup that is locked by her name.
+   */
+  readonly contact?: string | undefined;
+  /** Two letters such as `KE`, for a number without its country code. Defaults to the country of the guardians' numbers. */
+  readonly country?: string | undefined;
+  /**
+   * Says that this app generated the mnemonic on this device, and that it has served no federation but the one in `wallet`,
+   * whose consensus meta is `invite`. Never set it for words that were restored, imported or backed up with a sentence.
+   */
+  readonly isNewSeed?: boolean | undefined;
+  /** From the `fetchGuardianWarning` to which the user has just agreed. */
+  readonly consent?: string | undefined;
   /** A Wardkeep invite, or Fedimint consensus meta that contains one. */
   readonly invite?: string | FedimintMeta | undefined;
   /** As written in the owner's identity document. The device remembers it for updates. */

@@ -6,6 +6,7 @@ import type {
   FedimintWallet,
   IdentityInput,
   MergedFedimintInvite,
+  SeedDoubt,
 } from '@wardkeep/protocol/internal';
 import type { ClaimedBackupStatus } from '../claimant/claim-status.js';
 import type { OpenClaimInput } from '../claimant/open-claim.js';
@@ -23,7 +24,7 @@ export interface RestoreWalletRequest
   /** A Wardkeep invite, or Fedimint consensus meta that contains one. */
   readonly invite?: string | FedimintMeta | undefined;
   readonly identity?: IdentityInput | undefined;
-  /** As typed. It is used only once the restore is `ready`. */
+  /** As typed. It is used only once the restore is `ready`, and a backup that is locked by her name needs none. */
   readonly memorable?: string | undefined;
   /** The user agrees that this app takes over `backup`, which an earlier call returned with `isOfOtherApp`. */
   readonly takesOver?: boolean | undefined;
@@ -61,6 +62,22 @@ export interface RestoredWallet extends OpenedItem, Pick<FedimintWallet, 'mnemon
   readonly isSameApp: boolean;
 }
 
+/**
+ * An opened backup whose seeds someone else may have chosen, and may know. Never save them as her wallet, and never receive money
+ * with them. Back up a new seed, move the funds there, and call `answerDoubt`. Until then, each restore returns it again.
+ */
+export interface DoubtedBackup extends OpenedItem {
+  /** Why it may not be hers. */
+  readonly doubt: SeedDoubt;
+  /** Their invites are as doubtful as their words. The new seed joins only federations that the user names or confirms. */
+  readonly walletsToSweep: readonly WalletToSweep[];
+  /** The secrets that are not wallets. The caller wipes them. */
+  readonly secrets: readonly BackupSecret[];
+}
+
+/** A wallet to empty. It is recovered as any other, but apart from the user's own. */
+export type WalletToSweep = Omit<RestoredWallet, keyof OpenedItem>;
+
 /** A will that the lost device has deleted, in the hands of a thief or of its owner. */
 export interface DeletedWill {
   readonly backupId: string;
@@ -73,7 +90,7 @@ export type RestoreStep =
       readonly status: 'waiting';
       readonly approvals: number;
       readonly approvalsNeeded: number;
-      /** In milliseconds since 1970; null while approvals are missing. */
+      /** In milliseconds since 1970; null while approvals or matches are missing. */
       readonly releasableAt: number | null;
       /** Present if no date is known, because restored guardians have yet to restart all waits. Show them instead of `releasableAt`. */
       readonly awaitedGuardians?: AwaitedGuardians;
@@ -81,7 +98,7 @@ export type RestoreStep =
       readonly isDisputed?: true;
     }
   | {
-      /** Call again with `memorable`. With `choose`, also give the `manifestId` that the user picks by its date as `backup`. */
+      /** Call again, with `memorable` unless the backup's `unlock` is `name`. With `choose`, also give the `manifestId` that the user picks by its date as `backup`. */
       readonly status: 'ready' | 'choose';
       /** Without `backup`, the first is tried first. */
       readonly backups: readonly ClaimedBackupStatus[];
@@ -111,6 +128,8 @@ export type RestoreStep =
 export interface RestoredStep {
   readonly status: 'restored';
   readonly wallets: readonly RestoredWallet[];
+  /** The backups whose funds must move to a new seed. Nothing of them is among `wallets` or `others`. */
+  readonly doubted: readonly DoubtedBackup[];
   /** The secrets that are not wallets, or that this release cannot parse. The caller wipes them. */
   readonly others: readonly (OpenedItem & { readonly secrets: readonly BackupSecret[] })[];
   /** How many of her items still wait or need other words; null if guardians could not be asked. */
@@ -122,7 +141,12 @@ export interface RestoredStep {
 }
 
 /** Result of `restoreWallet`. The user reads the six `words` aloud to each guardian. */
-export type WalletRestore = { readonly claimId: string; readonly words: readonly string[] } & (
-  | RestoreStep
-  | RestoredStep
-);
+export type WalletRestore = {
+  readonly claimId: string;
+  readonly words: readonly string[];
+  /**
+   * Set if her name has a backup without a sentence that too few guardians have matched to this claim. Tell her to state the
+   * number or address that she enrolled to each of them. It may also be a namesake's.
+   */
+  readonly hasUnmatched?: true;
+} & (RestoreStep | RestoredStep);

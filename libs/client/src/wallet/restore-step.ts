@@ -7,7 +7,7 @@ import type { RestoreStep } from './restoration.js';
 
 type Waiting = Omit<Extract<RestoreStep, { status: 'waiting' }>, 'releasableAt'>;
 
-const canOpen = ({ status, isFinished }: RestoreItem): boolean =>
+export const canOpen = ({ status, isFinished }: RestoreItem): boolean =>
   status === 'ready' || (status === 'restored' && !isFinished);
 
 /** @param left - the ids of backups that the user has left to another app */
@@ -45,6 +45,8 @@ export function restoreStepOf(report: ClaimStatusReport, left: readonly string[]
   const reason =
     (['locked', 'vetoed', 'expired'] as const).find((each) => items.some((item) => item.status === each)) ??
     (progress?.unavailable ?? unavailable)[0]?.reason;
+  // Guardians can still match it, and a new claim would only repeat the meetings.
+  if (report.hasUnmatched === true && items.length === 0) return { ...waiting, releasableAt: null };
   if (reason !== undefined) return { status: 'stopped', reason };
   if (!report.isListed) return { ...waiting, releasableAt: delayEndsAt };
   return items.length === 0 ? { status: 'stopped', reason: 'not-found' } : stepOfWills(report, waiting);
@@ -71,15 +73,22 @@ function stepOfWills(report: ClaimStatusReport, waiting: Waiting): RestoreStep {
   return { ...waiting, releasableAt: earliest(...moving.map(({ readyAt }) => readyAt)) };
 }
 
-/** Anyone can enrol under a name, and a restore undoes a deletion, so only the user can pick in those cases. */
+/**
+ * Anyone can enrol under a name, and a restore undoes a deletion, so only the user can pick in those cases. Among doubted backups
+ * she need not, since all are swept and none is adopted. They come last, so that a planted one never keeps her from her own.
+ */
 function findReadyStep({ items = [], backups: versions }: ClaimStatusReport): RestoreStep | null {
   const isLikely = (item: RestoreItem): boolean => !item.isOfOtherKey && item.deletedAt === undefined;
-  const rank = (item: RestoreItem): number => (item.status === 'restored' ? 0 : isLikely(item) ? 1 : 2);
-  const open = [0, 1, 2].flatMap((each) => items.filter((item) => canOpen(item) && rank(item) === each));
+  const rank = (item: RestoreItem): number =>
+    (item.doubt === undefined ? 0 : 3) + (item.status === 'restored' ? 0 : isLikely(item) ? 1 : 2);
+  const open = items.filter(canOpen).toSorted((a, b) => rank(a) - rank(b));
   const [first] = open;
   if (first === undefined) return null;
   const versionsOf = (item: RestoreItem) => versions.filter(({ backupId }) => backupId === item.backupId);
   const hasOneKey = items.filter(isLikely).every(({ madeBy }) => madeBy === first.madeBy);
-  const isPlain = versionsOf(first).length === 1 && (first.status === 'restored' || (isLikely(first) && hasOneKey));
+  const isOnlySwept =
+    first.deletedAt === undefined && items.every(({ doubt, isFinished }) => doubt !== undefined || isFinished);
+  const isPlain =
+    versionsOf(first).length === 1 && (first.status === 'restored' || isOnlySwept || (isLikely(first) && hasOneKey));
   return { status: isPlain ? 'ready' : 'choose', backups: open.flatMap(versionsOf) };
 }

@@ -19,24 +19,25 @@ import {
 } from '../core/index.js';
 import { join } from '../federation/join.js';
 import { isSamePerson } from '../owner/life-events/same-person.js';
+import { finishSwept } from './doubted-backups.js';
 import { inTurn } from './in-turn.js';
-import { openWallets } from './open-wallets.js';
+import { needsWords, openWallets } from './open-wallets.js';
 import { leftBackups } from './other-apps.js';
 import type { RestoreStep, RestoreWalletRequest, WalletRestore } from './restoration.js';
 import { restoreStepOf } from './restore-step.js';
 
 /**
  * Opens or continues the user's claim, and returns what to show. Call it again while the status is `waiting`, also after
- * a restart. Every other status needs the user, and `stopped` does not pass by waiting. Once the claim is ready and
- * `memorable` is given, it opens her backups as `restoreBackups` does. It takes over this app's, and another app's only
- * with `takesOver`.
+ * a restart. Every other status needs the user, and `stopped` does not pass by waiting. Once the claim is ready, it opens
+ * her backups as `restoreBackups` does: those that are locked by her name at once, the others with `memorable`. It takes over this
+ * app's, and another app's only with `takesOver`. A backup that may be a planter's or a thief's is returned apart, as `doubted`.
  *
  * It returns a wallet again until `checkWallets` is given that wallet or `finishRecovery` is called, so nothing is lost
  * if the app dies before it has saved the mnemonic.
  *
  * @example
  * ```ts
- * const step = await restoreWallet(context, { app: 'Harbour Wallet', invite, identity, memorable });
+ * const step = await restoreWallet(context, { app: 'Harbour Wallet', invite, identity });
  * if (step.status === 'waiting') console.log(`read these words to each guardian: ${step.words.join(' ')}`);
  * if (step.status === 'restored') console.log(`${step.wallets.length} wallets`);
  * ```
@@ -51,11 +52,15 @@ export async function restoreWallet(context: ClientContext, request: RestoreWall
   return inTurn(context.store, async () => {
     const { claim, step, report } = await continueClaim(context, request);
     const { claimId } = claim;
-    const shown = { claimId, words: verificationWords(claimId) };
+    const shown = {
+      claimId,
+      words: verificationWords(claimId),
+      ...(report?.hasUnmatched && { hasUnmatched: true as const }),
+    };
     const { memorable, backup = step.status === 'ready' ? step.backups[0]?.manifestId : undefined } = request;
-    if (!('backups' in step) || !report || typeof memorable !== 'string' || backup === undefined)
-      return { ...shown, ...step };
-    return { ...shown, ...(await openWallets(context, { ...request, claimId, memorable }, backup, report)) };
+    if (!('backups' in step) || !report || backup === undefined) return { ...shown, ...step };
+    if (typeof memorable !== 'string' && needsWords(report, backup)) return { ...shown, ...step };
+    return { ...shown, ...(await openWallets(context, { ...request, claimId }, backup, report)) };
   });
 }
 
@@ -110,6 +115,7 @@ async function fetchStep(
   { takesOver }: RestoreWalletRequest,
 ): Promise<Position | null> {
   try {
+    await finishSwept(context, claim);
     const report = await claimStatus(context, claim.claimId);
     // She may change her mind about a backup that she has left.
     return {

@@ -32,7 +32,7 @@ import { isInviteNote, isUpToDate, type HeldWallet } from './held-wallet.js';
 import { byFederation, factsOf } from '../secrets/fedimint/invite-summary.js';
 import type { ProtectWalletRequest } from './protection.js';
 
-const wouldLose = (reason: string): InputError =>
+export const wouldLose = (reason: string): InputError =>
   new InputError('CHANGE_NOT_CONFIRMED', `the backup was not updated: ${reason}`);
 
 export const renewedElsewhere = (): InputError =>
@@ -42,7 +42,8 @@ const LOSSES = {
   federation: 'the backup may hold a federation or api secret that the wallet lacks: add its invite, or allow its loss',
   guardians: 'the backup names more guardians of a federation than the wallet: add their invites, or allow their loss',
 };
-const invitesDropped = (loss: keyof typeof LOSSES): InputError => new InputError('INVITES_DROPPED', LOSSES[loss]);
+export const invitesDropped = (loss: keyof typeof LOSSES): InputError =>
+  new InputError('INVITES_DROPPED', LOSSES[loss]);
 
 /** @returns null if the backup needs no new version */
 export async function updateWallet(
@@ -101,7 +102,7 @@ async function confirmMemorable(
   return key;
 }
 
-async function confirmIdentity(
+export async function confirmIdentity(
   context: ClientContext,
   federation: JoinedFederation,
   stored: StoredBackup,

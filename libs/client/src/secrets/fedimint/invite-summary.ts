@@ -77,14 +77,25 @@ export function summariseInvites(backupId: string, wallet: FedimintWallet): stri
   return encodeBase64url(masked(backupId, wallet, summary));
 }
 
-/** @returns null if the wallet has lost a federation or secret, or if the value is no summary */
-export function compareSummary(summary: string, backupId: string, wallet: FedimintWallet): InviteDifference | null {
+/** `gained` are the federations and API secrets that the summary lacks; null if no such additions explain it. */
+function readSummary(summary: string, backupId: string, wallet: FedimintWallet) {
   const stored = masked(backupId, wallet, decodeBase64url(summary));
   const invites = wallet.invites.map(factsOf);
   const tags = essentialTags(backupId, wallet, invites);
   const difference = tags.map(({ tag }) => tag).reduce(xor, stored.subarray(0, TAG_BYTES));
   const choices = tags.map((each) => [each]);
-  const gained = findChanges(difference, choices, MAX_TRIES);
+  return { stored, invites, gained: findChanges(difference, choices, MAX_TRIES) };
+}
+
+/** False only if the summary proves that it has each of the wallet's federations. */
+export function mayAddFederation(summary: string, backupId: string, wallet: FedimintWallet): boolean {
+  const { invites, gained } = readSummary(summary, backupId, wallet);
+  return gained === null || invites.some(({ federation }) => gained.includes(federation));
+}
+
+/** @returns null if the wallet has lost a federation or secret, or if the value is no summary */
+export function compareSummary(summary: string, backupId: string, wallet: FedimintWallet): InviteDifference | null {
+  const { stored, invites, gained } = readSummary(summary, backupId, wallet);
   if (gained === null) return null;
 
   const kept = invites.filter(({ federation }) => !gained.includes(federation));
