@@ -7,6 +7,7 @@ const early = { name: 'invite-reader', test: /invite-reader\.ts$/ };
 const groups = [
   { name: 'invite-check', test: /invite-check\.alone\.ts$/ },
   { name: 'optional-strength', test: /@zxcvbn-ts/ },
+  { name: 'phone-numbers', test: /libphonenumber-js|phone-number\.js$/ },
   // The Spanish for the English texts of the initial chunk.
   { name: 'start-es', test: /messages[\\/]((errors|forms|progress)\.)?es\.json$/ },
   // Only heirs read these.

@@ -12,6 +12,7 @@ import { ProtectSteps } from './enrolment/protect-steps.js';
 import { useSessionState } from './enrolment/session-state.js';
 
 const REASONS = ['memorable', 'name', 'secret', 'phrase', 'heal'] as const;
+const REASONS_BY_NAME = ['sentence', 'name', 'secret', 'heal'] as const;
 
 interface ChangePageProps {
   /** Starts by asking who inherits the backup. */
@@ -31,8 +32,9 @@ function Change({ own, forPlan = false }: ChangePageProps & { readonly own: Plan
   const current: HeirsChoice = { to: 'plan', plan: backupId };
   const [chosen, keep, forget] = useSessionState<HeirsChoice>(`wardkeep-who-${backupId}`, { to: 'nobody' });
   const federation = own.overview.federations.find((each) => each.federationId === backup?.federationId);
-  if (backup === undefined || federation === undefined) return <Navigate replace to="/backups" />;
+  if (backup === undefined || backup.doubt !== undefined || federation === undefined) return <Navigate replace to="/backups" />;
   const { label } = backup;
+  const isByName = backup.lock === 'name';
   if (place !== 'intro') {
     return (
       <ProtectSteps
@@ -55,6 +57,7 @@ function Change({ own, forPlan = false }: ChangePageProps & { readonly own: Plan
             now,
           }}
           guardians={[]}
+          isByName={isByName}
           choice={chosen}
           onChange={keep}
         >
@@ -67,12 +70,12 @@ function Change({ own, forPlan = false }: ChangePageProps & { readonly own: Plan
     <Page title={t('change.title')} text={t('change.text', { label })}>
       <SectionCard title={t('change.when')}>
         <List spacing="xs">
-          {REASONS.map((reason) => (
+          {(isByName ? REASONS_BY_NAME : REASONS).map((reason) => (
             <List.Item key={reason}>{t(`change.reasons.${reason}`)}</List.Item>
           ))}
         </List>
       </SectionCard>
-      <SectionCard title={t('change.needTitle')} text={t('change.needText')} />
+      <SectionCard title={t('change.needTitle')} text={t(isByName ? 'change.needByName' : 'change.needText')} />
       <Stack gap="sm">
         <Button size="lg" onClick={begin}>
           {t('change.begin')}

@@ -1,4 +1,4 @@
-/** Reads what an invite, a recovery kit or a letter carries. */
+/** Reads what an invite, a slip, a recovery kit or a letter carries. */
 import { encodeInvite, type PaperCode, parsePaperCode, ProtocolError } from '@wardkeep/protocol/internal';
 
 export type Flow = 'protect' | 'recover' | 'inherit';
@@ -13,10 +13,12 @@ export interface ScannedPaper {
   /** The owner's identity as enrolled. Unverified: it only fills in a form. */
   readonly owner: NonNullable<PaperCode['owner']> | null;
   readonly beneficiary: NonNullable<PaperCode['beneficiary']> | null;
+  /** The member's number on a slip. */
+  readonly phone: string | null;
 }
 
 function flowOf({ kind, invite }: PaperCode): Flow | null {
-  if (kind !== null) return kind === 'kit' ? 'recover' : 'inherit';
+  if (kind === 'kit' || kind === 'letter') return kind === 'kit' ? 'recover' : 'inherit';
   return invite.enrolmentToken === undefined ? null : 'protect';
 }
 
@@ -24,8 +26,8 @@ function flowOf({ kind, invite }: PaperCode): Flow | null {
 export function findPaper(text: string): ScannedPaper | null {
   try {
     const paper = parsePaperCode(text);
-    const { invite, owner = null, beneficiary = null } = paper;
-    return { invite: encodeInvite(invite), flow: flowOf(paper), owner, beneficiary };
+    const { invite, owner = null, beneficiary = null, phone = null } = paper;
+    return { invite: encodeInvite(invite), flow: flowOf(paper), owner, beneficiary, phone };
   } catch (error) {
     if (error instanceof ProtocolError) return null;
     throw error;

@@ -1,7 +1,7 @@
 import { Button, Stack, Text } from '@mantine/core';
 import type { DeviceOverview, FederationView } from '@wardkeep/client/browser';
-import { encodeInvite, looksLikeAddress, parseInvite, parseNodeAddress, splitLink } from '@wardkeep/protocol/internal';
-import { errorCode, ErrorNotice, Icon, QrScanner, SectionCard } from '@wardkeep/ui';
+import { encodeInvite, type IdentityInput, looksLikeAddress, parseInvite, parseNodeAddress, splitLink } from '@wardkeep/protocol/internal';
+import { errorCode, ErrorNotice, Icon, QrScanner } from '@wardkeep/ui';
 import { useEffect, useEffectEvent, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { GuardianProgress } from '../../device/guardian-progress.js';
@@ -12,6 +12,7 @@ import { PrivateNetworkNotice } from '../../links/private-network-notice.js';
 import { findPaper } from '../../links/scanned-paper.js';
 import { useLinkedGuardians } from '../../links/use-linked-guardians.js';
 import { KeptCode } from './kept-code.js';
+import { KnownGuardians } from './known-guardians.js';
 
 /** Errors that mean an invite's addresses are dead, or lead to another federation or an outdated node. */
 const OUTDATED_ADDRESSES: ReadonlySet<string> = new Set(['TOO_FEW_GUARDIANS', 'WRONG_FEDERATION', 'EPOCH_STALE']);
@@ -24,8 +25,8 @@ const redirected = (invite: string, entry: string): string =>
 
 interface InviteStepProps {
   readonly overview: DeviceOverview;
-  /** `code` is the text that was typed, scanned or opened; it is empty for a known federation. */
-  readonly onJoined: (federation: FederationView, isKnown: boolean, code: string) => void;
+  /** `code` is the text that was typed, scanned or opened; it is empty for a known federation, which may come with its `owner`. */
+  readonly onJoined: (federation: FederationView, isKnown: boolean, code: string, owner?: IdentityInput) => void;
   /** Called when a code could not be used, and this step shows why. */
   readonly onFailed?: () => void;
   /** Whether a backup follows, so that an expired, revoked or used-up invite is an error. */
@@ -81,12 +82,12 @@ export function InviteStep({
     else join(rest);
     return false;
   };
-  const choose = (known: FederationView): void => {
+  const choose = (known: FederationView, owner?: IdentityInput): void => {
     void task.run(async (client, options) => {
       // The federation may have changed or started winding down. Falls back to the stored view if the refresh fails.
       const now = await client.refreshFederation(known.federationId, options).catch(() => known);
       if (needsInvite(now)) await client.checkInvite(now.federationId, options);
-      if (options.signal?.aborted !== true) onJoined(now, true, '');
+      if (options.signal?.aborted !== true) onJoined(now, true, '', owner);
     });
   };
   const [opened] = useState(openedCode);
@@ -126,23 +127,11 @@ export function InviteStep({
               {t('join.linked')}
             </Button>
           )}
-          {overview.federations.length === 0 ? null : (
-            <SectionCard title={t('join.known')}>
-              <Stack gap="sm">
-                {overview.federations.map((federation) => (
-                  <Button
-                    key={federation.federationId}
-                    variant="light"
-                    size="lg"
-                    leftSection={<Icon name="network" />}
-                    onClick={() => choose(federation)}
-                  >
-                    {federation.name}
-                  </Button>
-                ))}
-              </Stack>
-            </SectionCard>
-          )}
+          <KnownGuardians
+            federations={overview.federations}
+            backups={isForEnrolment ? overview.backups : []}
+            onChoose={choose}
+          />
           <QrScanner label={t(`join.${what}Label`)} initial={opened} action={t('shell.next')} onText={take} />
           <details className="ward-details">
             <summary>{t('join.help')}</summary>

@@ -1,7 +1,6 @@
-import type { FederationView } from '@wardkeep/client/browser';
 import { Page } from '@wardkeep/ui';
 import { Stack } from '@mantine/core';
-import { useState } from 'react';
+import { type ComponentProps, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useOverview } from '../../device/use-overview.js';
 import { openedCode } from '../../links/opened-link.js';
@@ -13,7 +12,7 @@ interface JoinStepProps {
   /** The welcome is on screen, while this step checks the invite of an opened link. */
   readonly isHidden: boolean;
   readonly onFailed: () => void;
-  readonly onJoined: (federation: FederationView, isKnown: boolean) => void;
+  readonly onJoined: ComponentProps<typeof InviteStep>['onJoined'];
 }
 
 /** Checks the invite of an enrolment, and asks for one if no link has brought one that works. */
@@ -29,9 +28,9 @@ export default function JoinStep({ isHidden, onFailed, onJoined }: JoinStepProps
         isForEnrolment
         overview={overview}
         onFailed={onFailed}
-        onJoined={(federation, isKnown, code) => {
+        onJoined={(federation, isKnown, code, owner) => {
           // Opening a link has already asked which flow is meant.
-          if (code === opened || !divertLetter(code, 'protect')) onJoined(federation, isKnown);
+          if (code === opened || !divertLetter(code, 'protect')) onJoined(federation, isKnown, code, owner);
         }}
       />
     </Stack>

@@ -1,23 +1,26 @@
-import { Button, Stack } from '@mantine/core';
+import { Alert, Button, Checkbox, Stack } from '@mantine/core';
 import type { BackupOverview } from '@wardkeep/client/browser';
 import { ErrorText, Hint, Icon } from '@wardkeep/ui';
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useOverview } from '../../device/use-overview.js';
-import { isMailFit } from '../../inheritance/plan/draft-fault.js';
-import { findPeopleFault, type HeirsChoice, type Known } from '../../inheritance/plan/heirs-choice.js';
+import { admitsAnyone, findPeopleFault, type HeirsChoice, type Known } from '../../inheritance/plan/heirs-choice.js';
 import { RenewedPeople } from '../../inheritance/plan/people-changes.js';
+import { mayBelongTo } from '../../inheritance/plan/plans.js';
 import { WhoGetsThis } from '../../inheritance/plan/who-gets-this.js';
 import { BackAndNext } from '../../shell/back-and-next.js';
 import { EnrolmentError } from '../overridden-notice.js';
 import { RenewalDifferences } from './differences.js';
 import { Folded } from './folded.js';
-import { MailInput, MemorableFields, OwnerOptions, type RecoveryDraft, recoveryFault } from './owner-fields.js';
+import { isByName, LockQuestion, MemorableFields, type RecoveryDraft, recoveryFault, WillOption } from './owner-fields.js';
 import type { OwnerDraft } from './person.js';
+import { type ReachEntry, ReachInput } from './reach-input.js';
 import { Review, type ReviewProps } from './review.js';
 import type { Enrolment } from './use-enrolment.js';
 
-interface LastStepProps extends Omit<ReviewProps, 'isWill' | 'delaySeconds'> {
+interface LastStepProps extends Omit<ReviewProps, 'isWill' | 'delaySeconds' | 'isByName'> {
+  readonly typed: OwnerDraft;
+  readonly entry: ReachEntry;
   readonly replaces: BackupOverview | undefined;
   readonly isNewMemorable: boolean;
   readonly recovery: RecoveryDraft;
@@ -27,6 +30,8 @@ interface LastStepProps extends Omit<ReviewProps, 'isWill' | 'delaySeconds'> {
   /** Shown under “More options”. */
   readonly heirsOptions: ReactNode;
   /** Shown below the summary. */
+  readonly notice: ReactNode;
+  /** Shown below the lock. */
   readonly children: ReactNode;
   readonly onOwner: (owner: OwnerDraft) => void;
   readonly onRecovery: (recovery: RecoveryDraft) => void;
@@ -38,7 +43,7 @@ interface LastStepProps extends Omit<ReviewProps, 'isWill' | 'delaySeconds'> {
 
 /** Moves to the first field that is marked as wrong, which on a phone may be a screen above the button. */
 function showFirstFault(): void {
-  requestAnimationFrame(() => document.querySelector<HTMLElement>('#content [aria-invalid=true]')?.focus());
+  requestAnimationFrame(() => document.querySelector<HTMLElement>('#content :is([aria-invalid=true], [data-invalid])')?.focus());
 }
 
 function MemorableHint({
@@ -55,23 +60,37 @@ function MemorableHint({
   );
   const changed = backups.find(({ backupId }) => backupId === lacked?.changedId);
   if (changed !== undefined) return <Hint>{t('catchUp.memorable.hint', { changed: changed.label })}</Hint>;
+  if (backup.lock === 'name') {
+    return (
+      <Alert color="yellow" variant="light" icon={<Icon name="warning" />}>
+        {t('lock.added')}
+      </Alert>
+    );
+  }
   return <Hint>{t(isNew ? 'change.newMemorable' : 'change.sameMemorable')}</Hint>;
 }
 
 /**
- * Shows what will be stored, asks for the memorable information, and commits. It is no form, so that Enter in a field
+ * Shows what will be stored, asks for the lock and a way to warn her, and commits. It is no form, so that Enter in a field
  * cannot commit before she has seen the rest.
  */
 export function LastStep(props: LastStepProps): React.JSX.Element {
-  const { federation, replaces, typed, recovery, place, choice, heirs, enrolment, onOwner, onRecovery } = props;
+  const { federation, replaces, typed, entry, owner, recovery, place, choice, heirs, enrolment, onOwner, onRecovery } = props;
   const { t } = useTranslation('later');
   const { isWill } = recovery;
   const { preview } = enrolment;
   const [fault, setFault] = useState<ReturnType<typeof recoveryFault>>(null);
   // Someone who has never named an heir sees one button instead of the question.
   const [question, setQuestion] = useState<'hidden' | 'list' | 'form'>('hidden');
-  if (question === 'hidden' && (heirs !== null || isWill || place.plans.length > 0)) setQuestion('list');
-  const peopleFault = findPeopleFault(heirs, federation, place.now);
+  const hasPlans = place.plans.some((plan) => mayBelongTo(plan, place.owner ?? {}, place.now));
+  if (question === 'hidden' && (heirs !== null || isWill || hasPlans)) setQuestion('list');
+  const byName = isByName(recovery);
+  const hasSentence = !isWill && recovery.lock === 'memorable';
+  const peopleFault =
+    byName && heirs !== null && admitsAnyone(heirs) ? 'anyoneByName' : findPeopleFault(heirs, federation, place.now);
+  const [wasSent, setSent] = useState(false);
+  const isUnreachable = entry.fault === null && owner.contact === '' && owner.mail === '';
+  const isUnanswered = isUnreachable && typed.hasNeither !== true;
   const changeRecovery = (next: RecoveryDraft): void => {
     setFault(null);
     onRecovery(next);
@@ -79,19 +98,39 @@ export function LastStep(props: LastStepProps): React.JSX.Element {
   const ifComplete = (commit: () => void) => (): void => {
     const found = recoveryFault(recovery);
     setFault(found);
-    if (found === null && isMailFit(typed)) commit();
+    setSent(true);
+    if (found === null && entry.fault === null && !isUnanswered) commit();
     else showFirstFault();
   };
   const rest = (
     <Stack gap="md">
-      <Review {...props} isWill={isWill} delaySeconds={replaces?.delaySeconds} />
+      <Review {...props} isWill={isWill} isByName={byName} delaySeconds={replaces?.delaySeconds} />
       {heirs === null ? null : <RenewedPeople plans={place.plans} heirs={heirs} />}
-      {props.children}
-      {isWill || replaces?.isWill !== false ? null : <MemorableHint backup={replaces} isNew={props.isNewMemorable} />}
-      {isWill ? null : (
+      {props.notice}
+      {isWill ? null : <LockQuestion {...{ federation, fault, recovery }} onRecovery={changeRecovery} />}
+      {hasSentence && replaces?.isWill === false ? (
+        <MemorableHint backup={replaces} isNew={props.isNewMemorable} />
+      ) : null}
+      {hasSentence ? (
         <MemorableFields {...{ federation, fault, recovery }} identity={typed.identity} onRecovery={changeRecovery} />
-      )}
-      <MailInput value={typed.mail} onChange={(mail) => onOwner({ ...typed, mail })} />
+      ) : null}
+      {props.children}
+      <ReachInput
+        entry={entry}
+        error={wasSent && isUnanswered ? t('protect.reachMissing') : null}
+        onChange={(reach) => onOwner({ ...typed, reach })}
+      />
+      {isUnreachable ? (
+        <Checkbox
+          size="md"
+          label={t('protect.neither')}
+          description={
+            typed.hasNeither === true && t(byName && !typed.slip ? 'protect.neitherByName' : 'protect.neitherText')
+          }
+          checked={typed.hasNeither === true}
+          onChange={(event) => onOwner({ ...typed, hasNeither: event.currentTarget.checked })}
+        />
+      ) : null}
       <div>
         {question === 'hidden' ? (
           <Button variant="light" fullWidth leftSection={<Icon name="plus" />} onClick={() => setQuestion('form')}>
@@ -99,7 +138,7 @@ export function LastStep(props: LastStepProps): React.JSX.Element {
           </Button>
         ) : null}
         <Folded title={t('protect.more')} mustShow={isWill}>
-          <OwnerOptions owner={typed} {...{ onOwner, recovery }} onRecovery={changeRecovery} />
+          <WillOption recovery={recovery} onRecovery={changeRecovery} />
           {props.heirsOptions}
         </Folded>
       </div>
@@ -113,7 +152,7 @@ export function LastStep(props: LastStepProps): React.JSX.Element {
         onBack={props.onBack}
         onNext={ifComplete(props.onDone)}
         next={t(preview === null ? 'review.go' : 'differences.go')}
-        loading={enrolment.isRunning}
+        loading={enrolment.isRunning || entry.fault === 'loading'}
         disabled={(isWill && heirs === null) || peopleFault !== null}
       />
     </Stack>
@@ -124,6 +163,7 @@ export function LastStep(props: LastStepProps): React.JSX.Element {
       known={place}
       guardians={federation.guardians}
       choice={choice}
+      isByName={byName}
       startsWithForm={question === 'form'}
       onChange={props.onChoice}
     >

@@ -1,61 +1,35 @@
 /** What the last step of an enrolment asks the owner. */
-import { Checkbox, TextInput } from '@mantine/core';
+import { Checkbox, Radio, Stack } from '@mantine/core';
 import type { FederationView } from '@wardkeep/client/browser';
 import type { IdentityInput } from '@wardkeep/protocol/internal';
-import { AS_TYPED } from '@wardkeep/ui';
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { isMailFit } from '../../inheritance/plan/draft-fault.js';
 import { SecretInput } from '../../shell/secret-input.js';
 import { isSameMemorable } from './draft.js';
-import type { OwnerDraft } from './person.js';
 import { StrengthMeter } from './strength-meter.js';
 import { strengthOf } from './strength.js';
+
+const LOCKS = ['name', 'memorable'] as const;
 
 /** How the owner recovers the backup. A will cannot be recovered. */
 export interface RecoveryDraft {
   readonly isWill: boolean;
+  /** Null until she has chosen. */
+  readonly lock: (typeof LOCKS)[number] | null;
   readonly memorable: string;
   readonly again: string;
 }
 
-/** Why the memorable information cannot be used yet. */
-export function recoveryFault({ isWill, memorable, again }: RecoveryDraft): 'missing' | 'wrong' | null {
-  if (isWill) return null;
+export const isByName = ({ isWill, lock }: RecoveryDraft): boolean => !isWill && lock === 'name';
+
+/** Why the backup cannot be locked yet. */
+export function recoveryFault(recovery: RecoveryDraft): 'unchosen' | 'missing' | 'wrong' | null {
+  const { isWill, lock, memorable, again } = recovery;
+  if (isWill || lock === 'name') return null;
+  if (lock === null) return 'unchosen';
   // Text that cannot be normalised does not even equal itself.
   if (!isSameMemorable(memorable, memorable)) return 'missing';
   return isSameMemorable(memorable, again) ? null : 'wrong';
-}
-
-interface MailInputProps {
-  readonly value: string;
-  readonly onChange: (value: string) => void;
-}
-
-/** Asks for the owner's warning address. Errors appear only after the owner leaves the field. */
-export function MailInput({ value, onChange }: MailInputProps): React.JSX.Element {
-  const { t } = useTranslation('later');
-  const [isTyping, setTyping] = useState(false);
-  return (
-    <TextInput
-      label={t('warnings.field')}
-      description={t('protect.mailHint')}
-      error={isTyping || isMailFit({ mail: value }) ? null : t('family.reach.mailWrong')}
-      {...AS_TYPED}
-      inputMode="email"
-      autoComplete="email"
-      maxLength={254}
-      value={value}
-      onChange={(event) => {
-        setTyping(true);
-        onChange(event.currentTarget.value);
-      }}
-      onBlur={() => setTyping(false)}
-      onKeyDown={(event) => {
-        if (event.key === 'Enter') setTyping(false);
-      }}
-    />
-  );
 }
 
 interface RecoveryProps {
@@ -67,6 +41,34 @@ interface MemorableFieldsProps extends RecoveryProps {
   readonly federation: FederationView;
   readonly identity: IdentityInput;
   readonly fault: ReturnType<typeof recoveryFault>;
+}
+
+/** The one question that decides the lock. The app cannot know what a seed holds, so only she can answer it. */
+export function LockQuestion(props: Omit<MemorableFieldsProps, 'identity'>): React.JSX.Element {
+  const { federation, fault, recovery, onRecovery } = props;
+  const { t } = useTranslation('later');
+  return (
+    <Radio.Group
+      size="md"
+      label={t('lock.question')}
+      error={fault === 'unchosen' ? t('lock.unchosen') : null}
+      value={recovery.lock}
+      onChange={(lock) => onRecovery({ ...recovery, lock })}
+    >
+      <Stack gap="xs" my="xs">
+        {LOCKS.map((lock) => (
+          <Radio
+            key={lock}
+            size="md"
+            value={lock}
+            data-invalid={fault === 'unchosen' || undefined}
+            label={t(`lock.${lock}.label`)}
+            description={t(`lock.${lock}.text`, { needed: federation.size.recoverThreshold })}
+          />
+        ))}
+      </Stack>
+    </Radio.Group>
+  );
 }
 
 /** Asks for the memorable information twice. */
@@ -100,30 +102,15 @@ export function MemorableFields(props: MemorableFieldsProps): React.JSX.Element 
   );
 }
 
-interface OwnerOptionsProps extends RecoveryProps {
-  readonly owner: OwnerDraft;
-  readonly onOwner: (owner: OwnerDraft) => void;
-}
-
-/** Her phone number, and whether the backup is a will. */
-export function OwnerOptions({ owner, onOwner, recovery, onRecovery }: OwnerOptionsProps): React.JSX.Element {
+export function WillOption({ recovery, onRecovery }: RecoveryProps): React.JSX.Element {
   const { t } = useTranslation('later');
   return (
-    <>
-      <TextInput
-        label={t('protect.contact')}
-        description={t('protect.contactHint')}
-        maxLength={200}
-        value={owner.contact}
-        onChange={(event) => onOwner({ ...owner, contact: event.currentTarget.value })}
-      />
-      <Checkbox
-        size="md"
-        label={t('family.way.will')}
-        description={t('family.way.willText')}
-        checked={recovery.isWill}
-        onChange={(event) => onRecovery({ ...recovery, isWill: event.currentTarget.checked })}
-      />
-    </>
+    <Checkbox
+      size="md"
+      label={t('family.way.will')}
+      description={t('family.way.willText')}
+      checked={recovery.isWill}
+      onChange={(event) => onRecovery({ ...recovery, isWill: event.currentTarget.checked })}
+    />
   );
 }

@@ -1,13 +1,11 @@
-import { Alert } from '@mantine/core';
 import { type BackupOverview, type FederationView, generateSecretPhrase } from '@wardkeep/client/browser';
-import { distinctLabel, isSamePerson } from '@wardkeep/client/internal';
-import { findMailAddress } from '@wardkeep/protocol/internal';
-import { Hint, Icon, Page, UnsavedInputGuard, useFormat, useNow } from '@wardkeep/ui';
+import { distinctLabel } from '@wardkeep/client/internal';
+import { Hint, Page, UnsavedInputGuard, useFormat, useNow } from '@wardkeep/ui';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useNavigate } from 'react-router';
 import { GuardianProgress } from '../../device/guardian-progress.js';
-import { type Heirs, type HeirsChoice, heirsOf, templateOf } from '../../inheritance/plan/heirs-choice.js';
+import { type Heirs, type HeirsChoice, heirsOf } from '../../inheritance/plan/heirs-choice.js';
 import type { Plans } from '../../inheritance/plan/own-plans.js';
 import { firstPhraseDraft, type PhraseDraft, type PhraseFault } from '../../inheritance/plan/phrase-draft.js';
 import { PhraseFields, PhraseSources } from '../../inheritance/plan/phrase-fields.js';
@@ -16,16 +14,19 @@ import { fullName } from '../../shell/full-name.js';
 import { usePlace } from '../../shell/use-place.js';
 import { EnrolmentError } from '../overridden-notice.js';
 import { type DraftSecret, sizeOf, wipeSecret } from './draft.js';
-import { ownerNameOf, withOwnerName } from './enrolled-identity.js';
+import { withOwnerName } from './enrolled-identity.js';
 import { ExposedNotice } from './exposed-notice.js';
 import { formKindOf } from './form-kind.js';
 import { IdentityForm } from './identity-form.js';
+import { findKnownName, knownReach } from './known-owner.js';
 import { LastStep } from './last-step.js';
 import { MessageField } from './message-field.js';
-import type { RecoveryDraft } from './owner-fields.js';
+import { MisspeltNotice } from './misspelt-notice.js';
+import { isByName, type RecoveryDraft } from './owner-fields.js';
 import { NOBODY, type OwnerDraft } from './person.js';
+import { useReachEntry } from './reach-input.js';
 import { readIdentity } from './read-identity.js';
-import { presentNameOf, warningAddressOf } from './same-owner.js';
+import { reachText } from './read-reach.js';
 import { SecretStep } from './secret-step.js';
 import { useSessionOwner, useSessionState } from './session-state.js';
 import { UnreachableNotice } from './unreachable-guardians.js';
@@ -46,19 +47,6 @@ interface ProtectStepsProps {
   /** The owner has forgotten the memorable information of the backup that is replaced. */
   readonly isNewMemorable?: boolean;
   readonly onStored?: () => void;
-}
-
-/** The owner's details, taken from the replaced backup, the plan or earlier backups, in that order. */
-function knownOwner({ own, federation, replaces }: ProtectStepsProps, heirs: Heirs | null): OwnerDraft {
-  const all = own.overview.backups.filter(({ federationId }) => federationId === federation.federationId);
-  const sources = replaces === undefined ? (heirs?.plan?.items.map(({ backup }) => backup) ?? all) : [replaces];
-  const reach = heirs === null ? undefined : templateOf(heirs)?.plan?.owner;
-  const identity = presentNameOf(sources);
-  return {
-    identity: identity ?? NOBODY.identity,
-    contact: reach?.contact ?? '',
-    mail: replaces?.mail?.address ?? reach?.mail ?? (replaces === undefined ? warningAddressOf(all, identity) : ''),
-  };
 }
 
 /** The enrolment wizard. The secret, the memorable information and the secret phrase exist only in its state. */
@@ -82,14 +70,19 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
   );
   useEffect(() => forgetChoice, [forgetChoice]);
   const replaced = replaces && withOwnerName(replaces);
-  const [known] = useState(() => knownOwner(props, heirsOf(choice, { plans, backupId, owner: replaced ?? {}, now })));
-  const isOneScreen = props.isWill === true && known.identity !== NOBODY.identity;
-  const [typed, keepOwner, forgetOwner] = useSessionOwner(known, backupId);
+  const knownName = findKnownName(replaces, plans, props.choice);
+  const isOneScreen = props.isWill === true && knownName !== null;
+  const first = { identity: knownName ?? NOBODY.identity };
+  const draftId = backupId ?? (props.choice.to === 'plan' ? `-for-${props.choice.plan}` : '');
+  const [kept, keepOwner, forgetOwner] = useSessionOwner(first, draftId);
+  const typed: OwnerDraft = isOneScreen ? first : kept;
   const [isChangingName, setChangingName] = useState(false);
-  const place = { plans, backupId, owner: replaced ?? { identity: (isOneScreen ? known : typed).identity }, now };
+  const place = { plans, backupId, owner: replaced ?? { identity: typed.identity }, now };
   const heirs = heirsOf(choice, place);
   const [recovery, setRecovery] = useState<RecoveryDraft>({
     isWill: props.isWill ?? replaces?.isWill ?? false,
+    // A renewal starts from her earlier answer.
+    lock: replaces === undefined || replaces.isWill ? null : (replaces.lock ?? 'memorable'),
     memorable: '',
     again: '',
   });
@@ -100,7 +93,7 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
     federation,
     replaces,
     isNewMemorable: props.isNewMemorable === true,
-    inputs: [secret, typed, recovery, choice, phrase, message],
+    inputs: [secret, kept, recovery, choice, phrase, message],
     onFault: (found) => {
       setFault(found);
       if (found === 'untested') setPhrase((draft) => ({ ...draft, again: '' }));
@@ -127,28 +120,29 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
   const step = isLost || wanted === 'secret' ? 'secret' : hasName && !isChangingName ? 'review' : 'owner';
   const back = (): void => void navigate(-1);
   const { isWill } = recovery;
-  const contact = typed.contact.trim();
   const others = props.own.overview.backups.filter(
     (each) => each.federationId === federationId && each.backupId !== backupId,
   );
-  // Someone else who shares the device must not inherit the known owner's address.
-  const addressOf = ({ identity }: OwnerDraft): string =>
-    replaces !== undefined || known.identity === NOBODY.identity || isSamePerson(known.identity, identity, now)
-      ? known.mail
-      : warningAddressOf(others, identity);
+  const byName = isByName(recovery);
+  const mayHavePhrase = isWill || recovery.lock === 'memorable';
+  // The backup would hold the heirs' phrase, which may open her other items.
+  const usedPhrase: PhraseDraft = byName ? { ...phrase, source: 'none' } : phrase;
+  const known = knownReach({ replaces, others, heirs }, typed.identity, now);
+  const offered = { ...known, contact: known.contact || (typed.slip?.phone ?? '') };
+  const entry = useReachEntry(typed.reach ?? reachText(offered), offered.contact, federation);
+  const { contact, mail } = entry.reach;
+  const owner = { identity: typed.identity, contact: contact || known.contact, mail: mail || known.mail };
   const resetPhraseFor = (next: Heirs | null): void => {
     const isSame = next?.plan === heirs?.plan && (next?.people.length === 0) === (heirs?.people.length === 0);
     if (!isSame) changePhrase(firstPhraseDraft(next?.plan ?? null, phrase.generated));
   };
   const changeOwner = (next: OwnerDraft): void => {
     resetPhraseFor(heirsOf(choice, { ...place, owner: replaced ?? next }));
-    keepOwner(next.mail === addressOf(typed) ? { ...next, mail: addressOf(next) } : next);
+    keepOwner(next);
   };
-  const mail = typed.mail.trim() || (findMailAddress(contact) ?? addressOf(typed));
-  const owner = isOneScreen ? known : { identity: typed.identity, contact: contact || known.contact, mail };
   const start = (chosen: DraftSecret, mayMakeNewKey = false): void => {
-    const memorable = isWill ? null : recovery.memorable;
-    enrolment.start({ secret: chosen, owner, memorable, heirs, phrase, message, mayMakeNewKey });
+    const lock = byName ? { lock: 'name' as const } : { memorable: isWill ? null : recovery.memorable };
+    enrolment.start({ secret: chosen, owner, lock, heirs, phrase: usedPhrase, message, mayMakeNewKey });
   };
   const onNewKey = secret === null || replaces !== undefined ? undefined : () => start(secret, true);
   const keep = (entered: DraftSecret): void => {
@@ -171,7 +165,7 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
     setPhrase(next);
   };
   const phraseFields =
-    heirs === null ? null : (
+    heirs === null || !mayHavePhrase ? null : (
       <PhraseFields
         {...{ heirs, federation, fault }}
         identity={owner.identity}
@@ -182,11 +176,6 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
   const room = federation.mostSecretBytes - (secret === null ? 0 : sizeOf(secret));
   const plan = heirs?.plan ?? null;
   const shown = enrolment.isSending ? 'run' : step;
-  const isRenamed =
-    shown === 'review' &&
-    known.identity !== NOBODY.identity &&
-    !isSamePerson(known.identity, owner.identity, now) &&
-    others.some((each) => isSamePerson(ownerNameOf(each) ?? undefined, known.identity, now));
   const heading = shown === 'secret' && props.isWill === true ? 'will' : shown;
   return (
     <UnsavedInputGuard isStored={enrolment.isSending && STORED.has(enrolment.progress.step)}>
@@ -217,7 +206,7 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
             {isOneScreen ? (
               <>
                 {phraseFields}
-                <Hint>{t('plan.storedUnder', { name: fullName(known.identity) })}</Hint>
+                <Hint>{t('plan.storedUnder', { name: fullName(owner.identity) })}</Hint>
                 <EnrolmentError error={enrolment.error} onNewKey={onNewKey} />
                 <div role="status">{enrolment.isRunning ? t('phrase.checking') : null}</div>
               </>
@@ -227,7 +216,7 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
         {shown === 'owner' ? (
           <IdentityForm
             whose="own"
-            initial={typed}
+            initial={{ ...NOBODY, identity: typed.identity }}
             onBack={hasName ? () => setChangingName(false) : back}
             onDone={({ identity }) => {
               changeOwner({ ...typed, identity });
@@ -237,13 +226,15 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
         ) : null}
         {shown === 'review' && secret !== null ? (
           <LastStep
-            {...{ federation, replaces, secret, typed, owner, recovery, place, choice, heirs, enrolment, onNewKey }}
+            {...{ federation, replaces, secret, typed, entry, owner, recovery, place, choice, heirs, enrolment, onNewKey }}
             isNewMemorable={props.isNewMemorable === true}
-            unlock={phrase.source === 'none' ? 'quorum' : 'phrase'}
+            entered={entry.reach}
+            notice={typed.slip ? null : <MisspeltNotice others={others} identity={owner.identity} />}
+            unlock={usedPhrase.source === 'none' ? 'quorum' : 'phrase'}
             heirsOptions={
               heirs === null ? null : (
                 <>
-                  <PhraseSources heirs={heirs} draft={phrase} onChange={changePhrase} />
+                  {mayHavePhrase ? <PhraseSources heirs={heirs} draft={phrase} onChange={changePhrase} /> : null}
                   <MessageField room={room} value={message} onChange={setMessage} />
                 </>
               )
@@ -255,15 +246,10 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
               resetPhraseFor(heirsOf(next, place));
               setChoice(next);
             }}
-            onChangeName={() => setChangingName(true)}
+            onChangeName={typed.slip ? undefined : () => setChangingName(true)}
             onBack={back}
             onDone={() => start(secret)}
           >
-            {isRenamed ? (
-              <Alert color="yellow" variant="light" icon={<Icon name="warning" />}>
-                {t('review.otherName', { name: fullName(known.identity) })}
-              </Alert>
-            ) : null}
             {phraseFields}
           </LastStep>
         ) : null}

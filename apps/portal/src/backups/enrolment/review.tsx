@@ -1,6 +1,6 @@
 import { Button } from '@mantine/core';
 import type { FederationView } from '@wardkeep/client/browser';
-import { normalizeIdentity } from '@wardkeep/protocol/internal';
+import { LIMITS, normalizeIdentity } from '@wardkeep/protocol/internal';
 import { useFormat, useNow, readableIdentity } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { draftOf } from '../../inheritance/plan/family-draft.js';
@@ -8,33 +8,37 @@ import { type Heirs, peopleOf, templateOf } from '../../inheritance/plan/heirs-c
 import { waitingSecondsOf } from '../../inheritance/plan/plans.js';
 import { Facts } from '../../shell/facts.js';
 import { type DraftSecret, sizeOf } from './draft.js';
-import type { OwnerDraft } from './person.js';
+import type { Owner, Reach } from './person.js';
+import { reachText } from './read-reach.js';
 import { StoredName } from './stored-name.js';
 
 export interface ReviewProps {
   readonly federation: FederationView;
   readonly secret: DraftSecret;
-  /** What the fields of this screen hold. */
-  readonly typed: OwnerDraft;
-  /** What will be stored: an empty field keeps the value of her earlier backups. */
-  readonly owner: OwnerDraft;
+  /** What the field of this screen holds. */
+  readonly entered: Reach;
+  /** What will be stored: a number or an address that the field lacks is that of her earlier backups. */
+  readonly owner: Owner;
   readonly heirs: Heirs | null;
   readonly unlock: 'phrase' | 'quorum';
   /** Whether only beneficiaries can open the backup. */
   readonly isWill: boolean;
+  readonly isByName: boolean;
   /** The owner's own waiting period for a recovery, which a renewal keeps. */
   readonly delaySeconds: number | undefined;
-  readonly onChangeName: () => void;
+  /** Undefined if a slip has fixed the name. */
+  readonly onChangeName: (() => void) | undefined;
 }
 
 /** The summary before enrolment. It names everyone who can claim the secret, and does not show the secret. */
 export function Review(props: ReviewProps): React.JSX.Element {
-  const { federation, secret, typed, owner, heirs, unlock, isWill, onChangeName } = props;
+  const { federation, secret, entered, owner, heirs, unlock, isWill, onChangeName } = props;
   const { t } = useTranslation('later');
   const format = useFormat();
   const now = useNow();
   const { size, policies } = federation;
-  const { delaySeconds = policies.recoveryDelaySeconds } = props;
+  const shortest = props.isByName && policies.trial !== true ? LIMITS.recoveryDelaySeconds : 0;
+  const delaySeconds = Math.max(shortest, props.delaySeconds ?? policies.recoveryDelaySeconds);
   const span = (seconds: number): string => (seconds === 0 ? t('review.noDelay') : format.duration(seconds * 1000));
   const lines = (texts: readonly string[]): React.JSX.Element[] => texts.map((text) => <div key={text}>{text}</div>);
   const kind = t(secret.passphrase === undefined ? `secret.names.${secret.kind}` : 'secret.withPassphrase');
@@ -48,11 +52,11 @@ export function Review(props: ReviewProps): React.JSX.Element {
     readableIdentity({ identity, display: normalizeIdentity(identity, now).display });
   const people = heirs === null ? [] : peopleOf(heirs).map(readable);
   const informed = template === null ? [] : draftOf(template).informed.map(({ name }) => name);
-  const unseen = (['mail', 'contact'] as const).flatMap((key) => (owner[key] === typed[key].trim() ? [] : owner[key]));
+  const unseen = (['mail', 'contact'] as const).flatMap((key) => (reachText(entered).includes(owner[key]) ? [] : owner[key]));
   const approval = { needed: size.approvalThreshold, all: size.guardians, wait: span(delaySeconds) };
   const name = (
     <StoredName identity={owner.identity} normalized={normalizeIdentity(owner.identity, now)}>
-      <Button
+      {onChangeName && <Button
         variant="subtle"
         size="sm"
         px="xs"
@@ -61,7 +65,7 @@ export function Review(props: ReviewProps): React.JSX.Element {
         onClick={onChangeName}
       >
         {t('review.changeName')}
-      </Button>
+      </Button>}
     </StoredName>
   );
   const facts: readonly (readonly [string, React.ReactNode] | null)[] = [

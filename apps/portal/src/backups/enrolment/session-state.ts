@@ -30,9 +30,9 @@ export function useSessionPerson(
   return useSessionState(`wardkeep-person${claimId}`, first);
 }
 
-const NEW_OWNER: OwnerDraft = Object.freeze({ ...NOBODY, mail: '' });
+export const NEW_OWNER: OwnerDraft = Object.freeze({ identity: NOBODY.identity });
 
-/** The owner's details during an enrolment, which the welcome begins. `backupId` gives a renewal its own entry. */
+/** The owner's details during an enrolment, which the welcome begins. `backupId` gives a renewal or a plan its own entry. */
 export function useSessionOwner(
   first = NEW_OWNER,
   backupId = '',

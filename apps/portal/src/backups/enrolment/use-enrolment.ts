@@ -10,14 +10,14 @@ import { forHeirs, type Heirs, messageIn } from '../../inheritance/plan/heirs-ch
 import { type PhraseDraft, type PhraseFault, settlePhrase } from '../../inheritance/plan/phrase-draft.js';
 import { findPlan } from '../../inheritance/plan/plans.js';
 import { type DraftSecret, secretsOf } from './draft.js';
-import type { OwnerDraft } from './person.js';
+import type { Owner } from './person.js';
 
 /** Everything that the owner has entered for one backup version. */
 interface EnrolmentDraft {
   readonly secret: DraftSecret;
-  readonly owner: OwnerDraft;
-  /** Null for a will. */
-  readonly memorable: string | null;
+  readonly owner: Owner;
+  /** A will has `memorable: null`. */
+  readonly lock: Pick<EnrolRequest, 'lock' | 'memorable'>;
   readonly heirs: Heirs | null;
   readonly phrase: PhraseDraft;
   readonly message: string;
@@ -70,7 +70,7 @@ export function useEnrolment(target: EnrolmentTarget): Enrolment {
   const backupId = replaces?.backupId;
   const prepare = async (
     client: BrowserClient,
-    { secret, owner, memorable, heirs, message, ...draft }: EnrolmentDraft,
+    { secret, owner, lock, heirs, message, ...draft }: EnrolmentDraft,
     options: CallOptions,
   ): Promise<Prepared | null> => {
     const plan = heirs?.plan ?? null;
@@ -81,13 +81,15 @@ export function useEnrolment(target: EnrolmentTarget): Enrolment {
       return null;
     }
     setAccepted(backupId === undefined);
-    const { identity, contact, mail } = owner;
+    const { identity, mail } = owner;
+    // Another of her devices may have changed the number that this one has.
+    const contact = owner.contact === replaces?.contact ? '' : owner.contact;
     const { language } = i18n;
     const request = {
       federationId,
       identity,
       remembersName: true,
-      memorable,
+      ...lock,
       secrets: [...secretsOf(secret), ...(heirs === null ? [] : messageIn(message, t('family.way.messageLabel')))],
       label: secret.label,
       despite: secret.despite,

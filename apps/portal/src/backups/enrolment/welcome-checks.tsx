@@ -1,13 +1,14 @@
 import { Button, Radio, Stack } from '@mantine/core';
 import type { DeviceOverview, FederationView } from '@wardkeep/client/browser';
 import { ErrorNotice, ErrorText, useNow } from '@wardkeep/ui';
-import { useEffect, useEffectEvent, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { fullName } from '../../shell/full-name.js';
 import { BringKeyOffer } from '../../transfer/bring-key.js';
 import { FingerprintWords } from './federation-check.js';
 import type { OwnerDraft } from './person.js';
 import { readIdentity } from './read-identity.js';
-import { presentNameOf, warningAddressOf } from './same-owner.js';
+import { ownersOf } from './same-owner.js';
 
 const ORIGINS = ['inPerson', 'elsewhere'] as const;
 
@@ -31,22 +32,20 @@ export default function WelcomeChecks(props: WelcomeChecksProps): React.JSX.Elem
   const [origin, setOrigin] = useState<(typeof ORIGINS)[number] | null>(null);
   const [isCompared, setCompared] = useState(false);
   const earlier = overview.backups.filter(({ federationId }) => federationId === federation.federationId);
-  // Another spelling would hide the new backup from a claim for the earlier ones.
-  const fillInKnownName = useEffectEvent(() => {
-    const identity = presentNameOf(earlier);
-    const { givenNames, surname, dateOfBirth } = owner.identity;
-    if (identity !== null && `${givenNames}${surname}${dateOfBirth}` === '') onOwner({ ...owner, identity });
-  });
-  useEffect(() => fillInKnownName(), []);
-  const { error } = readIdentity(owner.identity, useNow());
+  const now = useNow();
+  const { error } = readIdentity(owner.identity, now);
   const isTrusted = origin === 'inPerson' || (origin === 'elsewhere' && isCompared);
   const goOn = (): void => {
-    if (error !== null || !isTrusted) return;
-    onOwner({ ...owner, mail: owner.mail || warningAddressOf(earlier, owner.identity) });
-    onDone();
+    if (error === null && isTrusted) onDone();
   };
   return (
     <>
+      {/* Offered, but not assumed: the phone may be shared, and another spelling would hide this backup from her claim. */}
+      {(error === null ? [] : ownersOf(earlier, now)).map((identity) => (
+        <Button key={JSON.stringify(identity)} variant="light" onClick={() => onOwner({ identity })}>
+          {t('join.iAm', { name: fullName(identity) })}
+        </Button>
+      ))}
       {wasSent ? <ErrorNotice error={error} /> : null}
       <Radio.Group size="md" label={t('welcome.origin')} value={origin} onChange={setOrigin}>
         <Stack gap="xs" mt="xs">

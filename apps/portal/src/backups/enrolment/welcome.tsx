@@ -2,19 +2,21 @@
  * The first screen of an enrolment. After a link, it shows before the client has loaded, so that a newcomer on a slow line
  * types her name while the invite is checked. It therefore asks for nothing secret, and its fields never remount.
  */
-import { Stack } from '@mantine/core';
+import { Stack, Text } from '@mantine/core';
 import type { DeviceOverview, FederationView } from '@wardkeep/client/browser';
-import { Form, Hint, Page } from '@wardkeep/ui';
-import { lazy, Suspense, useState } from 'react';
+import { Form, Hint, Page, readableIdentity } from '@wardkeep/ui';
+import { lazy, Suspense, useEffectEvent, useLayoutEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useOverview } from '../../device/use-overview.js';
 import { isFormerHome, ownAddress } from '../../leaving/departures.js';
 import { openedCode } from '../../links/opened-link.js';
+import { findPaper } from '../../links/scanned-paper.js';
 import { BackAndNext } from '../../shell/back-and-next.js';
 import { Problem } from '../../shell/problem.js';
 import { Waiting } from '../../shell/waiting.js';
 import { IdentityFields } from './identity-fields.js';
-import { useSessionOwner } from './session-state.js';
+import type { OwnerDraft } from './person.js';
+import { NEW_OWNER, useSessionOwner } from './session-state.js';
 import { usePreview, WelcomeGuardians } from './welcome-guardians.js';
 
 const JoinStep = lazy(() => import('./join-step.js'));
@@ -42,11 +44,19 @@ const isClosedTo = (overview: DeviceOverview, federation: FederationView): boole
 interface NamePageProps extends Pick<WelcomeProps, 'federation' | 'onDone'> {
   /** Of the link that is being checked. */
   readonly code: string;
+  readonly owner: OwnerDraft;
+  readonly keepOwner: (owner: OwnerDraft) => void;
 }
 
-function NamePage({ federation, code, onDone }: NamePageProps): React.JSX.Element {
+/** A slip brings its owner. Any other code keeps what she has typed, but nothing from someone else's slip. */
+function ownerAfter(code: string, before: OwnerDraft): OwnerDraft {
+  const { flow, owner = null, phone = null } = findPaper(code) ?? {};
+  if (flow === 'protect' && owner !== null) return { identity: owner, slip: { phone: phone ?? '' } };
+  return before.slip ? NEW_OWNER : before;
+}
+
+function NamePage({ federation, code, owner, keepOwner, onDone }: NamePageProps): React.JSX.Element {
   const { t } = useTranslation();
-  const [owner, keepOwner] = useSessionOwner();
   const { data: overview } = useOverview();
   const [wasSent, setSent] = useState(false);
   const preview = usePreview(code);
@@ -61,11 +71,19 @@ function NamePage({ federation, code, onDone }: NamePageProps): React.JSX.Elemen
       <WelcomeGuardians federation={federation ?? preview} />
       <Form noValidate onSubmit={() => setSent(true)}>
         <Stack gap="sm">
+          {owner.slip ? (
+            <section className="ward-card">
+              <Text fw={650} translate="no">
+                {readableIdentity(owner)}
+              </Text>
+              <Hint>{t('welcome.slip')}</Hint>
+            </section>
+          ) : (
           <IdentityFields
             whose="own"
             identity={owner.identity}
             onChange={(identity) => keepOwner({ ...owner, identity })}
-          />
+          />)}
           {federation === null || overview === undefined ? (
             unready
           ) : (
@@ -88,6 +106,9 @@ export function Welcome({ federation, onJoined, onOtherInvite, onDone }: Welcome
   const [code] = useState(openedCode);
   // True while the invite of an opened link is being checked.
   const [isOpening, setOpening] = useState(code !== '');
+  const [owner, keepOwner] = useSessionOwner();
+  const takeOpened = useEffectEvent(() => code === '' || keepOwner(ownerAfter(code, owner)));
+  useLayoutEffect(() => void takeOpened(), []);
   if (federation !== null && isOpening) setOpening(false);
   if (overview.error !== null) return <Problem error={overview.error} />;
   const { data } = overview;
@@ -106,7 +127,9 @@ export function Welcome({ federation, onJoined, onOtherInvite, onDone }: Welcome
     <JoinStep
       isHidden={isOpening}
       onFailed={() => setOpening(false)}
-      onJoined={(joined, isKnown) => {
+      onJoined={(joined, isKnown, entered, identity) => {
+        if (identity !== undefined) keepOwner({ identity });
+        else if (!isOpening) keepOwner(ownerAfter(entered, owner));
         if (isKnown && data !== undefined && hasBackupWith(data, joined) && !joined.isWindingDown) onDone(joined);
         else onJoined(joined, isOpening);
       }}
@@ -114,7 +137,7 @@ export function Welcome({ federation, onJoined, onOtherInvite, onDone }: Welcome
   );
   return (
     <>
-      {federation !== null || isOpening ? <NamePage {...{ federation, code, onDone }} /> : null}
+      {federation !== null || isOpening ? <NamePage {...{ federation, code, owner, keepOwner, onDone }} /> : null}
       {federation === null ? <Suspense fallback={isOpening ? null : <Waiting />}>{joinStep}</Suspense> : null}
     </>
   );

@@ -6,8 +6,8 @@ import { Link } from 'react-router';
 import { rehearsedAtKey } from '../enrolment/enrolled-identity.js';
 import { nextRehearsalAt } from './schedule.js';
 
-export const isRehearsalDue = ({ backupId, committedAt, isWill }: BackupOverview, now: number): boolean =>
-  !isWill && now >= nextRehearsalAt(committedAt, Number(localStorage.getItem(rehearsedAtKey(backupId))) || 0);
+export const isRehearsalDue = ({ backupId, committedAt, isWill, lock }: BackupOverview, now: number): boolean =>
+  !isWill && lock !== 'name' && now >= nextRehearsalAt(committedAt, Number(localStorage.getItem(rehearsedAtKey(backupId))) || 0);
 
 /** Suggests a backup's rehearsal. */
 export function RehearsalReminder({ backup }: { readonly backup: BackupOverview }): React.JSX.Element {

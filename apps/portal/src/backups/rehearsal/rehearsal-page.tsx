@@ -23,7 +23,7 @@ export default function RehearsalPage(): React.JSX.Element {
   if (overview.data === undefined) return overview.error === null ? <Waiting /> : <Problem error={overview.error} />;
   const backup = overview.data.backups.find((each) => each.backupId === params.backupId);
   const federation = overview.data.federations.find((each) => each.federationId === backup?.federationId);
-  if (backup === undefined || federation === undefined) return <Absent to="/backups" />;
+  if (backup === undefined || backup.lock === 'name' || federation === undefined) return <Absent to="/backups" />;
   const { backupId, federationId } = backup;
   const submit = (event: React.SyntheticEvent): void => {
     event.preventDefault();

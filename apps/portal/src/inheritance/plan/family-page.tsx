@@ -22,6 +22,7 @@ function InheritanceNotSetUp({ backup, federation, policy }: Own): React.JSX.Ele
   const { backupId, federationId } = backup;
   const { heirs, ...recovery } = policy.paths.recovery ?? {};
   const isClosed = heirs === false;
+  const now = backup.lock === 'name' ? 'family.none.nowByName' : 'family.none.nowText';
   const [asked, setAsked] = useState<ChangePreview | null>(null);
   const change = (agreed?: ChangePreview): void => {
     setAsked(null);
@@ -49,7 +50,7 @@ function InheritanceNotSetUp({ backup, federation, policy }: Own): React.JSX.Ele
   return (
     <Page title={t('family.title', { label: backup.label })} text={t('family.none.text')}>
       <SectionCard title={t('family.none.nowTitle')}>
-        <Text role="status">{t(isClosed ? 'family.none.closed' : 'family.none.nowText')}</Text>
+        <Text role="status">{t(isClosed ? 'family.none.closed' : now)}</Text>
         {task.error === null ? null : <TooFewNotice error={task.error} federation={federation} />}
         <Group>
           <Button variant="light" loading={task.isRunning} onClick={() => change()}>

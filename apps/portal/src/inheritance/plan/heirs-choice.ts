@@ -97,6 +97,12 @@ const withCurrentGuardians = (people: readonly ExecutorDraft[], { guardians }: F
     guardians.some(({ index }) => index === each.guardianIndex) ? each : { ...each, guardianIndex: null },
   );
 
+/** Whether anyone with the secret phrase may claim, which a backup without a phrase cannot allow. */
+export function admitsAnyone(heirs: Heirs): boolean {
+  const asked = heirs.plan === null ? undefined : templateOf(heirs)?.paths.inheritance;
+  return peopleOf(heirs).length === 0 && (asked === undefined || !asksNamed(asked));
+}
+
 /** Why the people of a new plan cannot be named, such as too many guardians among them. */
 export function findPeopleFault(
   heirs: Heirs | null,

@@ -52,6 +52,7 @@ export function LetterSheet({ letter }: { readonly letter: Letter }): React.JSX.
       }
       steps={[
         t('letter.steps.words', { ...kit.approvals, documents }),
+        ...(items.some(({ backup }) => backup.lock === 'name') ? [t('letter.steps.grounds')] : []),
         ...(together > 1 ? [t(isAlike ? 'letter.together' : 'letter.togetherForSome', { count: together })] : []),
         t('letter.steps.wait', { waiting: format.duration(waitingSeconds * 1000) }),
         t(needsPhrase ? 'letter.steps.phrase' : 'letter.steps.open'),

@@ -96,6 +96,7 @@ export function RenewedPeople({
 export function DroppedPeople(props: {
   readonly plans: readonly InheritancePlan[];
   readonly backupId: string | undefined;
+  readonly isByName: boolean;
 }): React.JSX.Element {
   const { t } = useTranslation('later');
   const nobody = { executors: [], together: 1 };
@@ -108,7 +109,7 @@ export function DroppedPeople(props: {
   return (
     <>
       <PeopleChanges effects={{ ...effects, suggestsNewPhrase: false }} />
-      <Text size="sm">{t('family.dropped.appointed')}</Text>
+      <Text size="sm">{t(props.isByName ? 'family.dropped.appointedByName' : 'family.dropped.appointed')}</Text>
     </>
   );
 }

@@ -35,8 +35,8 @@ function planKey(item: PlanItem, now: number): string {
   return people.length === 0 ? backup.backupId : JSON.stringify([backup.federationId, unlockOf(item), people.sort()]);
 }
 
-/** Whether a backup belongs in a plan: it has an inheritance path, and the owner has not deleted it. */
-export const isInherited = ({ heirs, endsAt }: BackupOverview): boolean => heirs !== null && endsAt === null;
+/** Whether a backup belongs in a plan: it has an inheritance path, is surely hers, and she has not deleted it. */
+export const isInherited = ({ heirs, endsAt, doubt }: BackupOverview): boolean => heirs !== null && endsAt === null && doubt === undefined;
 
 export type OwnerNames = Pick<BackupOverview, 'identity' | 'newIdentity'>;
 

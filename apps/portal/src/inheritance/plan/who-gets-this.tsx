@@ -29,6 +29,8 @@ interface WhoGetsThisProps {
   readonly choice: HeirsChoice;
   readonly onChange: (choice: HeirsChoice) => void;
   readonly startsWithForm?: boolean;
+  /** The item is locked by its owner's name, and so has no secret phrase. */
+  readonly isByName?: boolean;
   /** The rest of the page. It is hidden while a person is being typed, who would otherwise be left out. */
   readonly children: ReactNode;
 }
@@ -46,7 +48,7 @@ function useRestartOnSwap(isFormShown: boolean): void {
 
 /** Asks who inherits an item: any of the people whom the owner has named before, and any new ones. */
 export function WhoGetsThis(props: WhoGetsThisProps): React.JSX.Element {
-  const { known, guardians, choice, onChange } = props;
+  const { known, guardians, choice, onChange, isByName = false } = props;
   const { plans, backupId, owner = {}, now } = known;
   const { t } = useTranslation('later');
   const format = useFormat();
@@ -147,7 +149,7 @@ export function WhoGetsThis(props: WhoGetsThisProps): React.JSX.Element {
             {t('family.people.add')}
           </Button>
         )}
-        {people.length > 0 || whole?.people.length === 0 ? null : (
+        {people.length > 0 || whole?.people.length === 0 || (isByName && choice.to !== 'anyone') ? null : (
           <Checkbox
             size="md"
             label={t('family.way.anyone')}
@@ -172,8 +174,8 @@ export function WhoGetsThis(props: WhoGetsThisProps): React.JSX.Element {
             onChange={(guardianIndex) => choose([...people, { ...person, guardianIndex }])}
           />
         ))}
-        {withPhrase.length === 0 ? null : <Text size="sm">{t('who.ownPhrase', { names: namesOf(withPhrase) })}</Text>}
-        {heirs === null && own !== null ? <DroppedPeople {...{ plans, backupId }} /> : null}
+        {withPhrase.length === 0 || isByName ? null : <Text size="sm">{t('who.ownPhrase', { names: namesOf(withPhrase) })}</Text>}
+        {heirs === null && own !== null ? <DroppedPeople {...{ plans, backupId, isByName }} /> : null}
       </SectionCard>
       {props.children}
     </>

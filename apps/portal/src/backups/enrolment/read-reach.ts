@@ -1,0 +1,47 @@
+/** Reads an entry under “Phone or email”, which may hold both. */
+import { parseMailAddress } from '@wardkeep/protocol/internal';
+import type * as PhoneNumbers from '@wardkeep/protocol/internal/phone-number';
+import type { Reach } from './person.js';
+
+/** The most that a plan's contact text holds. */
+const CONTACT_LENGTH = 200;
+const SEPARATOR = /[,;/،，]/;
+
+export type ReachFault = 'mail' | 'number' | 'country' | 'loading';
+
+interface ReachContext {
+  /** A stored contact text or a slip's number. It is taken as it stands, because it may be free text. */
+  readonly kept: string;
+  /** Texts whose numbers may say which country she is in, the most telling group first. */
+  readonly nearby: readonly (readonly string[])[];
+  /** Undefined until it has loaded. */
+  readonly numbers: typeof PhoneNumbers | undefined;
+}
+
+export const reachText = ({ contact, mail }: Reach): string =>
+  [contact, contact.includes(mail) ? '' : mail].filter((part) => part !== '').join(', ');
+
+/** Guardians in several countries say nothing about hers, and neither does the browser's language. */
+function findCountry(nearby: ReachContext['nearby'], numbers: typeof PhoneNumbers): string | null {
+  const countriesOf = (texts: readonly string[]) => new Set(texts.flatMap((t) => numbers.findPhoneCountry([t]) ?? []));
+  const [country = null, ...others] = nearby.map(countriesOf).find(({ size }) => size > 0) ?? [];
+  return others.length === 0 ? country : null;
+}
+
+export function readReach(text: string, { kept, nearby, numbers }: ReachContext): Reach | ReachFault {
+  const keeps = kept !== '' && text.startsWith(kept) && /^\s*($|[,;/]|\s\S*@)/.test(text.slice(kept.length));
+  const words = (keeps ? text.slice(kept.length) : text).split(SEPARATOR).map((part) => part.split(/\s+/));
+  const isAddress = (word: string): boolean => /[@＠]/.test(word);
+  const [mail = '', ...more] = words.flat().filter(isAddress).map(parseMailAddress);
+  if (mail === null || more.length > 0) return 'mail';
+  const typed = words.map((part) => part.filter((word) => !isAddress(word)).join(' ').trim()).filter(Boolean);
+  if (typed.length === 0) return { contact: keeps ? kept : '', mail };
+  if (typed.some((part) => !/\p{Nd}/u.test(part))) return 'mail';
+  if (numbers === undefined) return 'loading';
+  const country = findCountry(nearby, numbers);
+  const read = typed.map((part) => numbers.parsePhoneNumber(part, country));
+  const wrong = typed.find((_, at) => read[at] === null);
+  if (wrong !== undefined) return country === null && !wrong.includes('+') ? 'country' : 'number';
+  const contact = [...new Set([...(keeps ? [kept] : []), ...read])].join(', ');
+  return contact.length > CONTACT_LENGTH ? 'number' : { contact, mail };
+}
