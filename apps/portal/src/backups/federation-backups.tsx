@@ -1,15 +1,17 @@
 import { Button, Stack, Text } from '@mantine/core';
 import { useMutation, useQuery } from '@tanstack/react-query';
-import { Icon } from '@wardkeep/ui';
+import { Icon, useNow } from '@wardkeep/ui';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { portalClient } from '../device/client.js';
+import { fullName } from '../shell/full-name.js';
 import { CheckIns } from './check-ins.js';
+import { ownersOf, presentNameOf } from './enrolment/same-owner.js';
 import { useDeathReport } from './list/death-report.js';
 import { ItemDetails } from './list/item-details.js';
 import { ItemRow } from './list/item-row.js';
-import { findMostUrgent } from './list/item-state.js';
+import { findMostUrgent, type Item } from './list/item-state.js';
 import { NextStepSection } from './list/next-step.js';
 import { StatusLine } from './list/status-line.js';
 import { type Listed, useNextStep } from './list/use-next-step.js';
@@ -35,6 +37,11 @@ export function FederationBackups({ federation, overview }: Omit<Listed, 'items'
   const found = checkUp.data;
   const items = itemsOf({ federation, found }, overview);
   const listed = { federation, overview, items };
+  const isShared = ownersOf(overview.backups, useNow(60_000)).length > 1;
+  const whose = ({ backup }: Item): string | null => {
+    const name = isShared ? presentNameOf([backup]) : null;
+    return name === null ? null : fullName(name);
+  };
   const mostUrgent = findMostUrgent(items);
   const isAlarmed = findingsOf({ federation, found, error: null }, overview).some(({ kind }) => kind !== 'unchecked');
   const isReportedDead = useDeathReport(found);
@@ -60,7 +67,7 @@ export function FederationBackups({ federation, overview }: Omit<Listed, 'items'
       <NextStepSection {...listed} {...next} />
       <ul className="portal-items">
         {items.map((item) => (
-          <ItemRow key={item.backup.backupId} item={item} isMostUrgent={item === mostUrgent}>
+          <ItemRow key={item.backup.backupId} item={item} owner={whose(item)} isMostUrgent={item === mostUrgent}>
             <ItemDetails
               {...{ item, federation }}
               hasWarnings={(found !== undefined || checkUp.isFetched) && item.backup.backupId !== warnedOf}

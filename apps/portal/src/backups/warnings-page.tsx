@@ -1,17 +1,16 @@
 import { Alert, Checkbox, Stack, Text } from '@mantine/core';
 import { mayHaveSameOwner, type OtherItemsReached } from '@wardkeep/client/internal';
-import { findMailAddress } from '@wardkeep/protocol/internal';
 import { ErrorNotice, ErrorText, Form, Icon, Page, useNow } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useNavigate, useSearchParams } from 'react-router';
 import { useFreshOverview, useOverview } from '../device/use-overview.js';
 import { useTask } from '../device/use-task.js';
-import { isMailFit } from '../inheritance/plan/draft-fault.js';
-import type { ReachDraft } from '../inheritance/plan/family-draft.js';
 import { type Own, OwnBackup } from '../inheritance/plan/own-backup.js';
-import { ReachFields } from '../inheritance/plan/reach-fields.js';
+import { MailLanguage } from '../inheritance/plan/reach-fields.js';
 import { BackAndNext } from '../shell/back-and-next.js';
+import { ReachInput, useReachEntry } from './enrolment/reach-input.js';
+import { reachText } from './enrolment/read-reach.js';
 import { PendingActs } from './notices/pending-acts.js';
 import { TooFewNotice } from './too-few-notice.js';
 
@@ -33,18 +32,17 @@ function WarningsForm({ backup, federation, policy }: Own): React.JSX.Element {
   const renewal = enrolments.find((each) => each.backupId === backupId);
   const endsRenewal = renewal?.isCommitted === false && renewal.obstacle !== 'outdated';
   const owner = policy.plan?.owner;
-  const [reach, setReach] = useState<ReachDraft>({
-    contact: owner?.contact ?? '',
-    mail: model.mail?.address ?? '',
-    // eslint-disable-next-line @typescript-eslint/prefer-optional-chain -- the chain would need `== null`
-    language: owner === undefined || owner.mail === null ? i18n.language : owner.language,
-  });
-  const mail = reach.mail.trim() === '' ? findMailAddress(reach.contact) : reach.mail;
+  const kept = owner?.contact ?? '';
+  const [text, setText] = useState(reachText({ contact: kept, mail: model.mail?.address ?? '' }));
+  // eslint-disable-next-line @typescript-eslint/prefer-optional-chain -- the chain would need `== null`
+  const [language, setLanguage] = useState(owner === undefined || owner.mail === null ? i18n.language : owner.language);
+  const entry = useReachEntry(text, kept, federation);
+  const { contact, mail } = entry.reach;
   const save = (): void => {
-    if (!isMailFit(reach)) return;
+    if (entry.fault !== null) return;
     void task.run(async (client, options) => {
       setMissed([]);
-      const change = { backupId, federationId, ...reach, mail, isForOneItem: !isForAll };
+      const change = { backupId, federationId, contact, mail: mail || null, language, isForOneItem: !isForAll };
       const reached = await client.changeContactForOwner(change, options);
       await freshOverview();
       setMissed(reached.missed);
@@ -56,7 +54,8 @@ function WarningsForm({ backup, federation, policy }: Own): React.JSX.Element {
       <PendingActs only={(act) => act.type === 'policy' && act.backupId === backupId} />
       <Form noValidate onSubmit={save}>
         <Stack gap="lg">
-          <ReachFields reach={reach} onChange={setReach} />
+          <ReachInput entry={entry} onChange={setText} />
+          {mail === '' ? null : <MailLanguage value={language} onChange={setLanguage} />}
           {others.length === 0 ? null : (
             <Checkbox
               size="md"
@@ -65,8 +64,8 @@ function WarningsForm({ backup, federation, policy }: Own): React.JSX.Element {
               onChange={({ currentTarget }) => setForAll(currentTarget.checked)}
             />
           )}
-          {mail === null ? <Text size="sm">{t('warnings.noAddress.text')}</Text> : null}
-          {backup.mail === null ? null : <Text size="sm">{t('warnings.previous')}</Text>}
+          {text.trim() === '' ? <Text size="sm">{t('warnings.noAddress.text')}</Text> : null}
+          {backup.mail === null && kept === '' ? null : <Text size="sm">{t('warnings.previous')}</Text>}
           {endsRenewal ? (
             <Alert color="yellow" variant="light" icon={<Icon name="warning" />}>
               {t('enrolment.endedBySaving')}
@@ -83,14 +82,14 @@ function WarningsForm({ backup, federation, policy }: Own): React.JSX.Element {
             );
           })}
           {task.error === null ? null : <TooFewNotice error={task.error} federation={federation} />}
-          <BackAndNext onBack={() => void navigate('/backups')} next={t('warnings.save')} loading={task.isRunning} />
+          <BackAndNext onBack={() => void navigate('/backups')} next={t('warnings.save')} loading={task.isRunning || entry.fault === 'loading'} />
         </Stack>
       </Form>
     </Page>
   );
 }
 
-/** Adds or changes the address at which the owner is warned, by default for all her items. */
+/** Adds or changes the number or address at which the owner is warned, by default for all her items. */
 export default function WarningsPage(): React.JSX.Element {
   return <OwnBackup>{(own) => <WarningsForm {...own} />}</OwnBackup>;
 }

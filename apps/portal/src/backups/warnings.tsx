@@ -6,7 +6,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { useTask } from '../device/use-task.js';
-import { warningStateOf } from './warning-state.js';
+import { hasNumber, isWarned, warningStateOf } from './warning-state.js';
 
 interface ConfirmMailProps {
   readonly backup: Pick<BackupOverview, 'backupId' | 'federationId' | 'mail'>;
@@ -76,15 +76,15 @@ interface WarningsProps {
   readonly isStep?: boolean;
 }
 
-/** Says whether the owner will be warned of a claim by e-mail, and offers the next step. */
+/** Says whether the owner will be warned of a claim, and offers the next step. */
 export function Warnings({ backup, federation, health, isStep = false }: WarningsProps): React.JSX.Element {
   const { t } = useTranslation('later');
-  const state = warningStateOf(backup.mail, health);
-  const isReady = state === 'ready';
+  const state = warningStateOf(backup, health);
+  const isReady = isWarned(state);
   const namesOf = (key: 'senders' | 'nonSenders'): string =>
     federation.guardians.flatMap(({ index, name }) => (health?.mail?.[key].includes(index) ? [name] : [])).join(', ');
   const lists =
-    (isStep && !isReady) || state === 'noAddress' || state === 'noSender' ? [] : (['senders', 'nonSenders'] as const);
+    (isStep && !isReady) || ['noAddress', 'noSender', 'byPhone'].includes(state) ? [] : (['senders', 'nonSenders'] as const);
   const action = state === 'noAddress' ? 'add' : state === 'fromContact' ? 'check' : 'change';
   return (
     <Alert
@@ -96,6 +96,7 @@ export function Warnings({ backup, federation, health, isStep = false }: Warning
     >
       <Stack gap="sm" align="flex-start" style={{ overflowWrap: 'anywhere' }}>
         <Text size="sm">{t(`warnings.${state}.text`, { address: backup.mail?.address })}</Text>
+        {hasNumber(backup) ? <Text size="sm">{t('warnings.number', { number: backup.contact })}</Text> : null}
         {lists.map((key) =>
           namesOf(key) === '' ? null : (
             <Text key={key} size="sm">

@@ -7,7 +7,7 @@ import { Link, Navigate } from 'react-router';
 import { type Finding, findingsOf, wordingOf } from '../backups/notices/findings.js';
 import { UnfinishedChanges } from '../backups/unfinished-changes.js';
 import { useCheckUp } from '../backups/use-check-up.js';
-import { warningStateOf } from '../backups/warning-state.js';
+import { isWarned, warningStateOf } from '../backups/warning-state.js';
 import { useOverview } from '../device/use-overview.js';
 import { useEvictable } from '../shell/storage-warning.js';
 import { NoSpareNotice } from '../backups/enrolment/no-spare.js';
@@ -20,6 +20,8 @@ export interface Arrival {
   readonly missing?: number;
   readonly backupId?: string;
   readonly saved?: boolean;
+  /** Nothing but a kit can tie the new backup to her, so saving one is part of finishing. */
+  readonly needsKit?: boolean;
 }
 
 const ENDINGS: ReadonlySet<Finding['kind']> = new Set(['opened', 'takenOver', 'deletedElsewhere', 'replaced', 'lost']);
@@ -30,10 +32,10 @@ function LeftForLater({ backup }: { readonly backup: BackupOverview }): React.JS
   const { checkUp } = useCheckUp(backup.federationId);
   const isEvictable = useEvictable(true);
   const health = checkUp.data?.backups.find(({ backupId }) => backupId === backup.backupId);
-  const warnings = warningStateOf(backup.mail, health);
-  const isUnwarned = warnings === 'unknown' ? checkUp.isFetched && !checkUp.isFetching : warnings !== 'ready';
+  const warnings = warningStateOf(backup, health);
+  const isUnwarned = warnings === 'unknown' ? checkUp.isFetched && !checkUp.isFetching : !isWarned(warnings);
   const open = [
-    ...(isUnwarned ? [warnings === 'unconfirmed' ? 'unconfirmed' : 'unwarned'] : []),
+    ...(isUnwarned ? [warnings === 'unconfirmed' || warnings === 'noAddress' ? warnings : 'unwarned'] : []),
     ...(isEvictable ? ['evictable'] : []),
   ];
   if (open.length === 0) return null;
@@ -56,7 +58,10 @@ function NewsSince(props: { readonly backup: BackupOverview; readonly overview: 
   const { data: found, error } = useCheckUp(backup.federationId).checkUp;
   const federation = overview.federations.find(({ federationId }) => federationId === backup.federationId);
   if (federation === undefined) return null;
-  const findings = findingsOf({ federation, found, error }, overview).filter(({ kind }) => kind !== 'unchecked');
+  const findings = findingsOf({ federation, found, error }, overview).filter(
+    ({ kind, items }) =>
+      kind !== 'unchecked' && !(kind === 'needsKit' && items.some((item) => item.backup.backupId === backup.backupId)),
+  );
   const isUntrue = findings.some(
     ({ kind, items }) => ENDINGS.has(kind) && items.some((item) => item.backup.backupId === backup.backupId),
   );

@@ -1,6 +1,6 @@
 import type { FederationView } from '@wardkeep/client/browser';
 import { decodeBase64url } from '@wardkeep/crypto/internal';
-import { encodeInvite, type Invite, type PaperCode, printableCode } from '@wardkeep/protocol/internal';
+import { type BackupId, encodeInvite, encodePaperCode, type Invite, type PaperCode, printableCode } from '@wardkeep/protocol/internal';
 
 /** What kits and letters say about a federation. None of it is secret or grants access. */
 export interface KitContent {
@@ -32,8 +32,11 @@ function inviteOf({ federationId, configId, epoch, guardians }: FederationView):
   };
 }
 
-/** An invite without an enrolment token or names. */
-export const plainInvite = (federation: FederationView): string => encodeInvite(inviteOf(federation));
+/** The code inside a split kit: no enrolment token, no names and every guardian's address. */
+export const codeInSplitKit = (federation: FederationView, backupIds: readonly BackupId[]): string =>
+  backupIds.length === 0
+    ? encodeInvite(inviteOf(federation))
+    : encodePaperCode({ kind: 'kit', invite: inviteOf(federation), backupIds });
 
 export const codeOnPaper = (
   federation: FederationView,

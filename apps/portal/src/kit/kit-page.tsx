@@ -1,4 +1,4 @@
-import { Button } from '@mantine/core';
+import { Alert, Button } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import type { BackupOverview, FederationView } from '@wardkeep/client/browser';
 import type { IdentityInput } from '@wardkeep/protocol/internal';
@@ -6,6 +6,7 @@ import { Icon, Page } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, useLocation, useParams } from 'react-router';
+import { ownerNameOf } from '../backups/enrolment/enrolled-identity.js';
 import { useOverview } from '../device/use-overview.js';
 import { ownDigestQuery } from '../offline-copy/kept-portal.js';
 import { Absent } from '../shell/absent.js';
@@ -13,32 +14,44 @@ import { Problem } from '../shell/problem.js';
 import { Waiting } from '../shell/waiting.js';
 import { type Arrival, EnrolledNotices } from './enrolled-notices.js';
 import { codeOnPaper, kitContent } from './kit-content.js';
+import { KitIds } from './kit-ids.js';
+import { belongsOnKit, kitNeedOf } from './kit-need.js';
 import { NameOption, useNameChoice } from './name-option.js';
 import { groupByOwner } from './owner-names.js';
 import { PaperActions, Papers } from './paper-actions.js';
 import { PaperSheet } from './paper-sheet.js';
 import { useRecordPrinting } from './use-record-printing.js';
 
-const STEPS = ['words', 'wait', 'memorable'] as const;
-
-function KitSheet(props: {
-  readonly federation: FederationView;
+interface Sheet {
   readonly owner: IdentityInput | null;
-}): React.JSX.Element {
-  const { federation, owner } = props;
+  /** Her backups that are locked by her name. */
+  readonly backupIds: readonly BackupOverview['backupId'][];
+  readonly hasSentence: boolean;
+}
+
+function KitSheet({ federation, sheet }: { readonly federation: FederationView; readonly sheet: Sheet }): React.JSX.Element {
+  const { owner, backupIds, hasSentence } = sheet;
   const { t } = useTranslation('later');
   const digest = useQuery(ownDigestQuery).data ?? null;
   const kit = kitContent(federation);
+  const hasIds = backupIds.length > 0;
+  const last = !hasSentence ? 'open' : hasIds ? 'memorableIfAsked' : 'memorable';
+  const warning = hasSentence ? { title: t('kit.warning'), text: t('kit.noSecrets') } : { title: t('kit.warningByName'), text: t('kit.noSeed') };
   return (
     <PaperSheet
       clockAheadMs={federation.clockCorrectedMs}
       kind="kit"
       kit={kit}
-      code={codeOnPaper(federation, { kind: 'kit', owner: owner ?? undefined })}
+      code={codeOnPaper(federation, { kind: 'kit', owner: owner ?? undefined, backupIds })}
       owner={owner}
-      intro={<p>{t('kit.intro')}</p>}
-      steps={STEPS.map((step) => t(`kit.lost.${step}`, { ...kit.approvals }))}
-      warning={{ title: t('kit.warning'), text: t('kit.noSecrets') }}
+      intro={
+        <>
+          <p>{t('kit.intro')}</p>
+          <KitIds backupIds={backupIds} />
+        </>
+      }
+      steps={['words', ...(hasIds ? ['bring'] : []), 'wait', last].map((step) => t(`kit.lost.${step}`, { ...kit.approvals }))}
+      warning={warning}
       footer={
         digest === null ? null : (
           <div className="portal-paper-note">
@@ -54,24 +67,46 @@ function KitSheet(props: {
 function Kit(props: {
   readonly federation: FederationView;
   readonly backups: readonly BackupOverview[];
+  readonly arrival: Arrival;
 }): React.JSX.Element {
-  const { federation, backups } = props;
+  const { federation, backups, arrival } = props;
   const { t } = useTranslation('later');
   const choice = useNameChoice(backups);
   const record = useRecordPrinting();
   const [now] = useState(Date.now);
   const backupIds = backups.map(({ backupId }) => backupId);
-  const groups = groupByOwner(backupIds, choice.findOwner, now);
-  const owners = groups.length === 0 ? [null] : groups.map(({ owner }) => owner);
+  const sheetOf = (hers: readonly BackupOverview[]): Sheet => ({
+    owner: hers.flatMap(({ backupId }) => choice.findOwner(backupId) ?? [])[0] ?? null,
+    backupIds: hers.filter(belongsOnKit).map(({ backupId }) => backupId),
+    hasSentence: hers.length === 0 || hers.some(({ lock }) => lock !== 'name'),
+  });
+  // Each person gets her own ids, also if the names are left out.
+  const groups = backups.length === 0 ? [[]] : groupByOwner(backups, ownerNameOf, now).map(({ items }) => items);
+  const sheets = [...new Map(groups.map(sheetOf).map((sheet) => [JSON.stringify(sheet), sheet]))];
+  const isRequired = backups.some((backup) => kitNeedOf(backup) === 'required');
+  const [wasRequired] = useState(isRequired);
+  const added = backups.find(({ backupId }) => backupId === arrival.backupId);
+  const onUsed = (): void => record(federation, 'kit', sheetOf(backups).backupIds);
   return (
-    <Page title={t('kit.title')} text={t('kit.text')}>
-      {backupIds.length === 0 ? null : <NameOption choice={choice} unnamed={owners[0] === null ? backupIds : []} />}
-      <PaperActions title={t('kit.title')} file="wardkeep-kit" onUsed={() => record(federation, 'kit')} />
+    <Page title={t(isRequired ? 'kit.requiredTitle' : 'kit.title')} text={t(isRequired ? 'kit.requiredText' : 'kit.text')}>
+      {wasRequired && !isRequired ? (
+        <Alert color="ward" role="status" icon={<Icon name="check" />} title={t('kit.doneTitle')}>
+          {t('kit.keepAway')}
+        </Alert>
+      ) : null}
+      {wasRequired ? <EnrolledNotices arrival={arrival} /> : null}
+      {backupIds.length === 0 ? null : <NameOption choice={choice} unnamed={sheets[0]?.[1].owner === null ? backupIds : []} />}
+      <PaperActions title={t('kit.title')} file="wardkeep-kit" onUsed={onUsed} />
       <Papers>
-        {owners.map((owner) => (
-          <KitSheet key={JSON.stringify(owner)} federation={federation} owner={owner} />
+        {sheets.map(([key, sheet]) => (
+          <KitSheet key={key} federation={federation} sheet={sheet} />
         ))}
       </Papers>
+      {added === undefined || added.heirs === null || isRequired ? null : (
+        <Button size="lg" component={Link} to={`/inheritance/letters?backup=${added.backupId}`}>
+          {t('family.toLetters')}
+        </Button>
+      )}
       <Button size="lg" variant="default" component={Link} to={`/kit/${federation.federationId}/split`}>
         {t('split.open')}
       </Button>
@@ -108,7 +143,7 @@ export default function KitPage(): React.JSX.Element {
   if (overview.data === undefined) return overview.error === null ? <Waiting /> : <Problem error={overview.error} />;
   const federation = overview.data.federations.find((each) => each.federationId === federationId);
   if (federation === undefined) return <Absent to="/backups" />;
-  if (arrival.enrolled === true) return <Enrolled arrival={arrival} />;
-  const backups = overview.data.backups.filter((each) => each.federationId === federationId && !each.isWill);
-  return <Kit federation={federation} backups={backups} />;
+  const backups = overview.data.backups.filter((each) => each.federationId === federationId && !each.isWill && each.doubt === undefined);
+  if (arrival.enrolled === true && arrival.needsKit !== true) return <Enrolled arrival={arrival} />;
+  return <Kit {...{ federation, backups, arrival }} />;
 }

@@ -7,7 +7,7 @@ import {
   missingLine,
   openKit,
   type PaperKit,
-  parseInvite,
+  parsePaperCode,
   parsePaperKit,
   printableCode,
   readKitCode,
@@ -18,6 +18,7 @@ import {
 import { AS_TYPED, Form, Hint, Icon, Page, PublicWords, QrCode, QrReader, SectionCard } from '@wardkeep/ui';
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { KitIds } from './kit-ids.js';
 
 function judge(before: KitRead | null, typed: string): TypedKitLines | KitError {
   try {
@@ -92,9 +93,10 @@ interface KitAgainProps {
 function KitAgain({ kit, altered, next }: KitAgainProps): React.JSX.Element {
   const { t } = useTranslation('later');
   const { federation, guardians, note } = kit;
-  const { federationId, epoch, configHash, guardianUrls } = parseInvite(kit.invite);
+  const { invite: read, backupIds = [] } = parsePaperCode(kit.invite);
+  const { federationId, epoch, configHash, guardianUrls } = read;
   const invite = { federationId, epoch, configHash, guardianUrls };
-  const code = printableCode({ kind: 'kit', invite });
+  const code = printableCode({ kind: 'kit', invite, backupIds });
   const fingerprint = fingerprintOf(statementIdField.parse(encodeBase64url(configHash)));
   return (
     <Page title={t('sheets.doneTitle')} text={t('sheets.doneText')}>
@@ -138,6 +140,7 @@ function KitAgain({ kit, altered, next }: KitAgainProps): React.JSX.Element {
         <Text size="xs" className="ward-mono">
           {code}
         </Text>
+        <KitIds backupIds={backupIds} />
       </SectionCard>
     </Page>
   );

@@ -10,7 +10,8 @@ import { useOverview } from '../device/use-overview.js';
 import { Absent } from '../shell/absent.js';
 import { Problem } from '../shell/problem.js';
 import { Waiting } from '../shell/waiting.js';
-import { kitContent, plainInvite } from './kit-content.js';
+import { codeInSplitKit, kitContent } from './kit-content.js';
+import { belongsOnKit } from './kit-need.js';
 import { PaperActions, Papers } from './paper-actions.js';
 import { WhereToOpen } from './paper-sheet.js';
 import { useRecordPrinting } from './use-record-printing.js';
@@ -59,13 +60,16 @@ function SplitSheet({ sheet, federation, home }: SplitSheetProps): React.JSX.Ele
 function Split({ federation }: { readonly federation: FederationView }): React.JSX.Element {
   const { t } = useTranslation('later');
   const record = useRecordPrinting();
+  const backupIds = (useOverview().data?.backups ?? [])
+    .filter((backup) => backup.federationId === federation.federationId && belongsOnKit(backup))
+    .map(({ backupId }) => backupId);
   const [count, setCount] = useState(3);
   const [needed, setNeeded] = useState(2);
   const [note, setNote] = useState('');
   const [sheets, setSheets] = useState<readonly KitSheet[] | null>(null);
   const [isTooMuch, setTooMuch] = useState(false);
   const split = async (): Promise<void> => {
-    const kit = encodePaperKit({ ...kitContent(federation), invite: plainInvite(federation), note: note.trim() });
+    const kit = encodePaperKit({ ...kitContent(federation), invite: codeInSplitKit(federation, backupIds), note: note.trim() });
     try {
       setSheets(await splitKit(kit, needed, count, systemRng));
     } catch (thrown) {
@@ -82,7 +86,7 @@ function Split({ federation }: { readonly federation: FederationView }): React.J
           title={t('split.doneTitle')}
           file="wardkeep-sheets"
           isSecret
-          onUsed={() => record(federation, 'kit')}
+          onUsed={() => record(federation, 'kit', backupIds)}
         />
         <Papers>
           {sheets.map((sheet) => (

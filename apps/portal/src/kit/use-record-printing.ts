@@ -1,16 +1,16 @@
 import { useMutation } from '@tanstack/react-query';
-import type { FederationView } from '@wardkeep/client/browser';
+import type { BackupOverview, FederationView } from '@wardkeep/client/browser';
 import { portalClient } from '../device/client.js';
 
 type Paper = 'kit' | 'letters';
+type BackupIds = readonly BackupOverview['backupId'][];
 
 /** Returns a function that ends the task to print new papers. If that fails, the task only stays. */
-export function useRecordPrinting(): (federation: FederationView, paper: Paper) => void {
+export function useRecordPrinting(): (federation: FederationView, paper: Paper, backupIds?: BackupIds) => void {
   const { mutate } = useMutation({
-    mutationFn: (printed: readonly [FederationView['federationId'], Paper, string]) =>
-      portalClient().recordPrinting(...printed),
+    mutationFn: ([{ federationId, home }, paper, backupIds]: readonly [FederationView, Paper, BackupIds]) =>
+      portalClient().recordPrinting(federationId, paper, { home: home?.url, backupIds }),
+    networkMode: 'always',
   });
-  return ({ federationId, home }, paper) => {
-    if (home !== undefined) mutate([federationId, paper, home.url]);
-  };
+  return (federation, paper, backupIds = []) => mutate([federation, paper, backupIds]);
 }

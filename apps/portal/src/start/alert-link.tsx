@@ -10,6 +10,7 @@ const ALARMS: readonly Wording[] = [
   'released',
   'takenOver',
   'handed',
+  'doubted',
   'mayBeOpened',
   'recovery',
   'inheritance',

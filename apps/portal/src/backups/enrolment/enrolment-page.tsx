@@ -6,8 +6,9 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useLocation, useNavigate, useParams } from 'react-router';
 import { GuardianProgress } from '../../device/guardian-progress.js';
-import { useOverview } from '../../device/use-overview.js';
+import { useFreshOverview, useOverview } from '../../device/use-overview.js';
 import { useTask } from '../../device/use-task.js';
+import { afterEnrolment } from '../../kit/after-enrolment.js';
 import { Absent } from '../../shell/absent.js';
 import { Problem } from '../../shell/problem.js';
 import { Waiting } from '../../shell/waiting.js';
@@ -30,6 +31,7 @@ export default function EnrolmentPage(): React.JSX.Element {
   const navigate = useNavigate();
   const { backupId } = useParams();
   const overview = useOverview();
+  const freshOverview = useFreshOverview();
   const task = useTask();
   const { refusal } = (useLocation().state ?? {}) as Arrival;
   // The stored enrolment disappears before navigation completes.
@@ -53,11 +55,11 @@ export default function EnrolmentPage(): React.JSX.Element {
       const result = await client.resumeEnrolment(id, { ...receipts, undoesDeletion }, options);
       setLeaving(true);
       settlePendingIdentity(enrolment, 'finished');
-      const backup = (await client.overview()).backups.find((each) => each.backupId === id);
-      const isInherited = backup !== undefined && backup.heirs !== null;
-      await navigate(isInherited ? `/inheritance/letters?backup=${id}` : `/kit/${federation.federationId}`, {
-        state: { enrolled: true, missing: result.missing.length, backupId: id },
-      });
+      const { backups } = await freshOverview();
+      const isInherited = backups.some((each) => each.backupId === id && each.heirs !== null);
+      const path = isInherited ? `/inheritance/letters?backup=${id}` : `/kit/${federation.federationId}`;
+      const { to, state } = afterEnrolment(path, result, backups);
+      await navigate(to, { state });
     });
   };
   const drop = (id: BackupId): void => {

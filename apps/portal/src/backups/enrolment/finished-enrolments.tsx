@@ -3,6 +3,7 @@ import type { DeviceOverview } from '@wardkeep/client/browser';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { portalClient } from '../../device/client.js';
+import { kitNeedOf } from '../../kit/kit-need.js';
 import { ActionLink } from '../../start/action-link.js';
 
 const RETRY_MS = 60_000;
@@ -32,7 +33,8 @@ export function FinishedEnrolments({ overview }: { readonly overview: DeviceOver
   if (finished.length === 0) return null;
   return (
     <ul className="portal-doors" aria-live="polite">
-      {finished.map(({ backupId, federationId, label, heirs }) => (
+      {/* One that needs a kit has a notice of its own. */}
+      {finished.filter((backup) => kitNeedOf(backup) !== 'required').map(({ backupId, federationId, label, heirs }) => (
         <ActionLink
           key={backupId}
           to={heirs === null ? `/kit/${federationId}` : `/inheritance/letters?backup=${backupId}`}

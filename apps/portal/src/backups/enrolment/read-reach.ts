@@ -1,5 +1,5 @@
 /** Reads an entry under “Phone or email”, which may hold both. */
-import { parseMailAddress } from '@wardkeep/protocol/internal';
+import { findMailAddress, parseMailAddress } from '@wardkeep/protocol/internal';
 import type * as PhoneNumbers from '@wardkeep/protocol/internal/phone-number';
 import type { Reach } from './person.js';
 
@@ -32,7 +32,7 @@ export function readReach(text: string, { kept, nearby, numbers }: ReachContext)
   const keeps = kept !== '' && text.startsWith(kept) && /^\s*($|[,;/]|\s\S*@)/.test(text.slice(kept.length));
   const words = (keeps ? text.slice(kept.length) : text).split(SEPARATOR).map((part) => part.split(/\s+/));
   const isAddress = (word: string): boolean => /[@＠]/.test(word);
-  const [mail = '', ...more] = words.flat().filter(isAddress).map(parseMailAddress);
+  const [mail = (keeps ? findMailAddress(kept) : null) ?? '', ...more] = words.flat().filter(isAddress).map(parseMailAddress);
   if (mail === null || more.length > 0) return 'mail';
   const typed = words.map((part) => part.filter((word) => !isAddress(word)).join(' ').trim()).filter(Boolean);
   if (typed.length === 0) return { contact: keeps ? kept : '', mail };

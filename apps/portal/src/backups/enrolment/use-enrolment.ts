@@ -9,6 +9,7 @@ import { useTask } from '../../device/use-task.js';
 import { forHeirs, type Heirs, messageIn } from '../../inheritance/plan/heirs-choice.js';
 import { type PhraseDraft, type PhraseFault, settlePhrase } from '../../inheritance/plan/phrase-draft.js';
 import { findPlan } from '../../inheritance/plan/plans.js';
+import { afterEnrolment } from '../../kit/after-enrolment.js';
 import { type DraftSecret, secretsOf } from './draft.js';
 import type { Owner } from './person.js';
 
@@ -129,8 +130,8 @@ export function useEnrolment(target: EnrolmentTarget): Enrolment {
             : plan === null
               ? `/inheritance/letters?backup=${result.backupId}`
               : '/inheritance';
-        const state = { enrolled: true, missing: result.missing.length, backupId: result.backupId };
-        await navigate(path, { replace: true, state });
+        const { to, state } = afterEnrolment(path, result, (await freshOverview()).backups);
+        await navigate(to, { replace: true, state });
       } catch (error) {
         // If the encrypted backup was stored, the owner can resume without typing anything again.
         const stored = (await freshOverview()).enrolments.find(

@@ -2,7 +2,7 @@
 import type { BackupOverview } from '@wardkeep/client/browser';
 
 /**
- * Most important first. `mail` confirms her address. `warnings` is for an owner whom no email can reach, which may stay
+ * Most important first. `mail` confirms her address. `warnings` is for an owner whom no message can reach, which may stay
  * so for good, and therefore follows the key file.
  */
 const KINDS = [
@@ -13,6 +13,7 @@ const KINDS = [
   'mail',
   'keyFile',
   'warnings',
+  'kit',
   'rehearsal',
   'push',
   'quantum',

@@ -82,7 +82,7 @@ function Actions({ item: { backup, health, endsAt } }: Pick<ItemProps, 'item'>):
       to: heirs === null ? `/inheritance/include/${backupId}` : `${path}/who`,
     },
     { isOffered: true, text: t('backups.change'), to: `${path}/change` },
-    { isOffered: isLive && !isWill, text: t('memoryTest.title'), to: `${path}/rehearse` },
+    { isOffered: isLive && !isWill && backup.lock !== 'name', text: t('memoryTest.title'), to: `${path}/rehearse` },
     { isOffered: !isDeletedElsewhere, text: t('backups.family'), to: `${path}/family` },
     { isOffered: isKept, text: t('backups.rename'), to: `${path}/name` },
     { isOffered: isKept, text: t('backups.delete'), to: `${path}/delete` },
@@ -112,6 +112,7 @@ export function ItemDetails(props: ItemProps & { readonly hasWarnings: boolean }
     <Stack gap="sm" pb="sm">
       <Hint>{t('backups.of', { federation: federation.name, when: format.date(backup.committedAt) })}</Hint>
       {owner === null ? null : <Hint>{t('list.owner', { name: readableIdentity({ identity: owner }) })}</Hint>}
+      {backup.isWill ? null : <Hint>{t(`list.lock.${backup.lock ?? 'memorable'}`)}</Hint>}
       <Notices item={item} />
       {state === 'recoveryForgotten' ? <RecoveryForgotten federation={federation} /> : null}
       {takenOver === null && state !== 'recoveryForgotten' ? (

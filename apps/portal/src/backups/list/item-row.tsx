@@ -31,11 +31,13 @@ interface ItemRowProps {
   readonly item: Item;
   /** Opens the row, unless she has closed it. It stays open afterwards. */
   readonly isMostUrgent: boolean;
+  /** Whose item it is, on a device that several people share. */
+  readonly owner: string | null;
   readonly children: ReactNode;
 }
 
 /** An item's name, with who gets it or what is wrong with it. Opens in place, so that alarms stay on the page. */
-export function ItemRow({ item: { backup, health, state }, isMostUrgent, children }: ItemRowProps): React.JSX.Element {
+export function ItemRow({ item: { backup, health, state }, isMostUrgent, owner, children }: ItemRowProps): React.JSX.Element {
   const { t } = useTranslation('later');
   const [isOpen, setOpen] = useState<boolean | null>(null);
   if (isMostUrgent && isOpen === null) setOpen(true);
@@ -48,6 +50,7 @@ export function ItemRow({ item: { backup, health, state }, isMostUrgent, childre
           <Icon name={isTrouble(state) ? 'warning' : backup.isWill ? 'file' : 'key'} />
           <span>
             <strong translate="no">{backup.label}</strong>
+            {owner === null ? null : <small>{t('list.whose', { name: owner })}</small>}
             <small>{isOrdinary ? <Heirs backup={backup} health={health} /> : t(`list.states.${state}`)}</small>
           </span>
           <Icon name="next" />

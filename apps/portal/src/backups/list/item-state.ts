@@ -1,6 +1,7 @@
 /** Reduces all that is known about an item to the state of its row, and the rows to the page's status line. */
 import type { BackupOverview } from '@wardkeep/client/browser';
 import type { BackupHealth, CheckUpResult, PendingAct } from '@wardkeep/client/internal';
+import { kitNeedOf } from '../../kit/kit-need.js';
 import { gravestFirst, TROUBLES } from '../notices/rank.js';
 
 /** The states of an item without trouble. The first that applies is shown. */
@@ -56,6 +57,8 @@ export function itemOf(
     opened: !isTakenOver && recovered.includes(backup.backupId),
     takenOver: isTakenOver,
     handed: backup.heirsSince !== null,
+    doubted: isManaged && backup.doubt !== undefined && !isPending('deletion'),
+    needsKit: isManaged && kitNeedOf(backup) === 'required',
     deletedElsewhere: isKept && known.deletedFrom !== undefined && !isPending('deletion'),
     replaced: isKept && known.deletedFrom === undefined && known.replacedBy !== undefined,
     recoveryForgotten: isManaged && known.isRecoveryForgotten === true,

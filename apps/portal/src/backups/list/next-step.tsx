@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { PushNotices } from '../../offline-copy/push-notices.js';
 import { StorageWarning } from '../../shell/storage-warning.js';
 import { CheckIns } from '../check-ins.js';
+import { LinkedNotice } from '../linked-notice.js';
 import { NameChanges } from '../name-changes.js';
 import { PostQuantumOffer } from '../post-quantum.js';
 import { RehearsalReminder } from '../rehearsal/rehearsal-link.js';
@@ -27,6 +28,7 @@ export function NextStepSection(props: Listed & NextStep): React.JSX.Element | n
     moved: <MovedNotice federation={federation} />,
     checkIn: <CheckIns backups={overview.backups} federation={federation} />,
     change: <UnfinishedChanges only={(change) => changes.some((each) => each.backupId === change.backupId)} />,
+    kit: <LinkedNotice text={t('kit.outdated')} action={t('kit.get')} to={`/kit/${federation.federationId}`} />,
     mail: warnings,
     keyFile: <StorageWarning isStep />,
     warnings,

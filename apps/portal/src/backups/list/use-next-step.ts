@@ -3,6 +3,7 @@ import type { DeviceOverview, FederationView } from '@wardkeep/client/browser';
 import { isReviewDue } from '@wardkeep/client/internal';
 import { useNow } from '@wardkeep/ui';
 import { useState } from 'react';
+import { kitNeedOf } from '../../kit/kit-need.js';
 import { pushQuery } from '../../offline-copy/push-query.js';
 import { useEvictable } from '../../shell/storage-warning.js';
 import { unsavedRole } from '../../shell/stored-keys.js';
@@ -11,7 +12,7 @@ import { nameChangesIn } from '../name-changes.js';
 import { isRehearsalDue } from '../rehearsal/rehearsal-link.js';
 import { changesAmong } from '../unfinished-changes.js';
 import { useCheckUp } from '../use-check-up.js';
-import { warningStateOf } from '../warning-state.js';
+import { isWarned, warningStateOf } from '../warning-state.js';
 import { orderSteps, type Step, type StepKind } from './choose-step.js';
 import { useDeathReport } from './death-report.js';
 import { isCurrent, type Item } from './item-state.js';
@@ -42,11 +43,11 @@ const PRESSING: ReadonlySet<StepKind> = new Set(['name', 'moved', 'checkIn', 'ch
 const keyOf = (kind: StepKind): string => `wardkeep-postponed-${kind}`;
 
 const hasAddressToConfirm = ({ backup, health }: Item): boolean =>
-  ['unconfirmed', 'fromContact'].includes(warningStateOf(backup.mail, health));
+  ['unconfirmed', 'fromContact'].includes(warningStateOf(backup, health));
 
 function lacksWarnings({ backup, health, state }: Item): boolean {
-  const warnings = warningStateOf(backup.mail, health);
-  return warnings === 'unknown' ? state === 'held' : warnings !== 'ready';
+  const warnings = warningStateOf(backup, health);
+  return warnings === 'unknown' ? state === 'held' : !isWarned(warnings);
 }
 
 function useDueSteps(
@@ -62,7 +63,7 @@ function useDueSteps(
   const push = useQuery(pushQuery);
   const name = nameChangesIn(overview.backups, federationId, now).length > 0;
   if (checkUp.data === undefined && !checkUp.isFetched) return orderSteps({ name }, postponedAt, now);
-  const current = items.filter(isCurrent);
+  const current = items.filter((item) => isCurrent(item) && item.backup.doubt === undefined);
   const backups = current.map(({ backup }) => backup);
   // Steps for the whole device are shown with one federation only.
   const isFirst = overview.backups[0]?.federationId === federationId;
@@ -71,6 +72,7 @@ function useDueSteps(
     moved: moved !== undefined,
     checkIn: !isReportedDead && backups.some((backup) => isReviewDue(backup, now)),
     change: changesAmong(overview, backups, federationId).length > 0,
+    kit: backups.find((backup) => kitNeedOf(backup) === 'outdated'),
     mail: current.find(hasAddressToConfirm)?.backup,
     keyFile: isFirst && isEvictable && unsavedRole(overview, saved) !== null,
     warnings: current.find((item) => lacksWarnings(item) && !hasAddressToConfirm(item))?.backup,

@@ -1,7 +1,8 @@
-import { Alert, Stack, Text } from '@mantine/core';
+import { Alert, Button, Stack, Text } from '@mantine/core';
 import { Icon, useFormat } from '@wardkeep/ui';
 import type { ComponentProps } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Link } from 'react-router';
 import { GuardianContacts } from '../enrolment/federation-check.js';
 import { Folded } from '../enrolment/folded.js';
 import { AnswerRelease } from './answer-release.js';
@@ -39,6 +40,11 @@ export function ItemNotice(
         <Text fw={EXPOSED.has(kind) ? 600 : 400}>{t(`start.alerts.${wording}.text`, { name: federation.name })}</Text>
         {items.length === 0 ? null : <Text size="sm">{t('list.affected', { labels })}</Text>}
         {isFolded ? null : details}
+        {kind === 'needsKit' ? (
+          <Button component={Link} to={`/kit/${federation.federationId}`}>
+            {t('kit.get')}
+          </Button>
+        ) : null}
         <AnswerRelease backupIds={exposed.map(({ backupId }) => backupId)} />
       </Stack>
       {EXPOSED.has(kind) ? (

@@ -1,7 +1,7 @@
 /** The one order of all notices, for the start page, "My backups" and its rows (docs/adr/devices.md). */
 
 /** Someone else may have her secret, and can move her funds at any moment. */
-const EXPOSED = ['opened', 'takenOver', 'handed'] as const;
+const EXPOSED = ['opened', 'takenOver', 'handed', 'doubted'] as const;
 /** A backup does not protect her as she thinks it does. */
 const FAILING = [
   'deletedElsewhere',
@@ -12,6 +12,7 @@ const FAILING = [
   'choose',
   'heirsBlocked',
   'atRisk',
+  'needsKit',
 ] as const;
 
 /** The states of an item that the owner must act on, gravest first. */

@@ -230,7 +230,7 @@ export function FamilyPlan({ plans, plan, shown, isPeopleOnly, isOneItem }: Fami
           {isPeopleOnly ? null : (
             <>
               <ConditionsCard {...part} federation={federation} unlock={unlock} />
-              <GuardianNotesCard {...part} />
+              <GuardianNotesCard {...part} backupId={backupId} />
               <InformedCard {...part} />
             </>
           )}

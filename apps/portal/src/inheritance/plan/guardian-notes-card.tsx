@@ -2,6 +2,8 @@ import { Button, Group, NativeSelect, Stack, Text, Textarea, TextInput } from '@
 import { MAX_PLAN_TEXT_LENGTH } from '@wardkeep/protocol/internal';
 import { Icon, SectionCard } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
+import { Link } from 'react-router';
+import { reachText } from '../../backups/enrolment/read-reach.js';
 import type { InformedDraft } from './family-draft.js';
 import type { PartProps } from './people-card.js';
 import { ReachFields } from './reach-fields.js';
@@ -10,7 +12,7 @@ const TEMPLATES = ['call', 'lawyer', 'register', 'slow'] as const;
 const MAX_INFORMED = 8;
 
 /** Instructions that only guardians see when heirs claim the backup. */
-export function GuardianNotesCard({ draft, onChange }: PartProps): React.JSX.Element {
+export function GuardianNotesCard({ draft, onChange, backupId }: PartProps & { readonly backupId: string }): React.JSX.Element {
   const { t } = useTranslation('later');
   const { instruction, facts, owner } = draft;
   return (
@@ -46,13 +48,14 @@ export function GuardianNotesCard({ draft, onChange }: PartProps): React.JSX.Ele
         value={facts}
         onChange={(event) => onChange({ ...draft, facts: event.currentTarget.value })}
       />
-      <Stack gap="md" role="group" aria-label={t('family.told.owner')}>
-        <div>
-          <Text fw={600}>{t('family.told.owner')}</Text>
-          <Text size="sm">{t('family.told.ownerText')}</Text>
-        </div>
-        <ReachFields reach={owner} onChange={(next) => onChange({ ...draft, owner: next })} />
-      </Stack>
+      <div>
+        <Text fw={600}>{t('family.told.owner')}</Text>
+        <Text size="sm">{t('family.told.ownerText')}</Text>
+        <Text style={{ overflowWrap: 'anywhere' }}>{reachText(owner)}</Text>
+        <Button variant="default" mt="xs" component={Link} to={`/backups/${backupId}/warnings`}>
+          {t(reachText(owner) === '' ? 'warnings.add' : 'warnings.change')}
+        </Button>
+      </div>
     </SectionCard>
   );
 }

@@ -4,6 +4,22 @@ import { useTranslation } from 'react-i18next';
 import { isMailFit } from './draft-fault.js';
 import type { ReachDraft } from './family-draft.js';
 
+export function MailLanguage(props: {
+  readonly value: string;
+  readonly onChange: (language: string) => void;
+}): React.JSX.Element {
+  const { t } = useTranslation('later');
+  return (
+    <NativeSelect
+      size="md"
+      label={t('family.reach.language')}
+      value={props.value}
+      data={Object.entries(LANGUAGES).map(([value, label]) => ({ value, label }))}
+      onChange={(event) => props.onChange(event.currentTarget.value)}
+    />
+  );
+}
+
 /** Address and language for automatic notifications. */
 function MailFields<R extends ReachDraft>({
   reach,
@@ -30,13 +46,7 @@ function MailFields<R extends ReachDraft>({
         value={reach.mail}
         onChange={(event) => onChange({ ...reach, mail: event.currentTarget.value })}
       />
-      <NativeSelect
-        size="md"
-        label={t('family.reach.language')}
-        value={reach.language}
-        data={Object.entries(LANGUAGES).map(([value, label]) => ({ value, label }))}
-        onChange={(event) => onChange({ ...reach, language: event.currentTarget.value })}
-      />
+      <MailLanguage value={reach.language} onChange={(language) => onChange({ ...reach, language })} />
     </>
   );
 }
