@@ -195,7 +195,7 @@ describe('when a family has a bad line', () => {
       await steps.clickContinue(page);
       await steps.enterInvite(page, (await federation.createInvite()).code, { ...ANNA, givenNames: 'Rosa' });
       await steps.typeNote(page, NOTE);
-      await page.getByLabel('Email for warnings').fill('rosa@example.org');
+      await page.getByLabel('Phone or email').fill('rosa@example.org');
       await steps.typeMemorable(page, MEMORABLE);
       await page.getByLabel('Type it back').fill(await readWords('Secret phrase'));
       await press('Protect it now');

@@ -62,6 +62,8 @@ for (const engine of ENGINES) {
         await page.check('Note');
         await page.type('Note', NOTE);
         await page.press('Continue');
+        await page.check('With my name and a sentence');
+        await page.check('I have neither');
         await page.type('Memorable information', MEMORABLE);
         await page.type('Type it again', MEMORABLE);
         await page.press('Protect it now');

@@ -85,9 +85,9 @@ describe('when a newcomer accepts every default', () => {
     await sees(/Valid seed/);
     await look('first-seed');
     await clickContinue(page);
+    await page.getByLabel('Phone or email').fill('amina@example.org');
     await typeMemorable(page, MEMORABLE);
     await sees('Strong');
-    await page.getByLabel('Email for warnings').fill('amina@example.org');
     await press('Protect it now');
     await sees(/^You may get no email if someone asks for your backup. This browser may forget you/);
     const { words, heights } = await journey.end(page);

@@ -111,7 +111,7 @@ describe('when a warning comes from a newcomer', () => {
     const link = appLink(federation.home, '/backups', current);
     if (how === 'pasted') {
       await page.getByText('Missing a warning?').click();
-      await page.getByLabel('Paste the link from the email').fill(link);
+      await page.getByLabel('Paste the link from the warning').fill(link);
       await page.getByRole('button', { name: 'Open the link' }).click();
     } else await page.goto(link);
     await expect(page.getByText('Protected: 3 of 3 guardians confirmed')).toBeVisible();

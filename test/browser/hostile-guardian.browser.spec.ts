@@ -113,7 +113,7 @@ it('enrols from an honest guardian’s invite, and prints a letter and a kit', a
   await page.getByRole('textbox', { name: 'Wallet seed' }).fill(SEED);
   await page.getByText(/^Valid/).waitFor();
   await steps.clickContinue(page);
-  await page.getByLabel('Email for warnings').fill(MAIL);
+  await page.getByLabel('Phone or email').fill(MAIL);
   await steps.typeMemorable(page, MEMORABLE);
   await press('Protect it now');
   await steps.continueToKit(page);

@@ -85,7 +85,6 @@ describe('when an owner edits an inheritance plan', () => {
     await page.getByLabel('Also require that I was inactive for').selectOption({ label: '90 days' });
     await page.getByLabel('Start from an example').selectOption({ label: 'Call someone first' });
     await page.getByLabel('Details that identify you').fill('born in Arosa');
-    await page.getByLabel('Email (optional)').fill('ada@example.org');
     await press('Add someone to notify');
     await expectText('Enter a name for each person to notify.');
     await page.getByLabel('Name of the person to notify').fill('Carl the lawyer');
@@ -113,6 +112,7 @@ describe('when an owner edits an inheritance plan', () => {
     await clickContinue(page);
     await expectText('Carl the lawyer');
     await page.getByLabel('Secret phrase', { exact: true }).fill(EXECUTOR_PHRASE);
+    await page.getByLabel('Phone or email').fill('ada@example.org');
     await press('Protect it now');
     await expectText('“Will” is protected.');
     await expectText('Waiting period: 60 days.');

@@ -11,7 +11,7 @@ import {
   addOperator,
   approveCase,
   enrolNote,
-  enterInvite,
+  chooseSentence, enterInvite,
   findAxeViolations,
   goToPath,
   launchChromium,
@@ -225,6 +225,7 @@ describe('when a file fails to load and the signal returns', () => {
     await restoreWords();
     await expect(page.getByText(/Valid seed/)).toBeVisible();
     await typeNote(page, NOTE);
+    await chooseSentence(page);
     await page.getByLabel('Memorable information', { exact: true }).fill(MEMORABLE);
     await expect(page.getByText(/rough/i)).toBeVisible();
     await restoreStrength();

@@ -17,6 +17,7 @@ import {
   typeIdentity,
   typeMemorable,
   typeNote,
+  passContact,
   addPerson,
 } from './harness/index.js';
 
@@ -244,6 +245,7 @@ describe('when the owner has further backups', () => {
   it('makes a backup a will for a second beneficiary, without a phrase', async () => {
     await renewNote();
     await page.getByText('More options', { exact: true }).click();
+    await passContact(page);
     await page.getByLabel('Release only after my death').check();
     await expectText('You cannot recover a will.');
     await page.getByLabel('Ben Sample').uncheck();
@@ -274,7 +276,7 @@ describe('when the owner has further backups', () => {
     await expectText('Nobody can claim this backup after your death.');
     await look('no-inheritance');
     await press('Allow an appointed person to claim');
-    await expectText('Heirs can claim with your memorable information');
+    await expectText('An appointed person can claim it after your death');
     await press('Make these changes');
     await expectText('Someone appointed by a court or registry can claim this backup');
   });

@@ -105,6 +105,7 @@ it('fills in the enrolment, lets the visitor change it, and marks each of its st
   await expectStep('Protect her wallet’s seed');
   await expect(owner.getByText(/Valid seed/)).toBeVisible();
   await click(owner, 'Continue');
+  await owner.getByRole('radio', { name: 'With my name and a sentence' }).check();
   for (const label of [/^Memorable information/, /^Type it again/]) {
     const field = owner.getByRole('textbox', { name: label });
     expect(await field.inputValue()).toBe(OWNER.memorable);

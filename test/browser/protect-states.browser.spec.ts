@@ -18,7 +18,7 @@ import {
   typeMemorable,
   typeNote,
   continueToKit,
-  correctName,
+  chooseSentence, passContact, correctName,
 } from './harness/index.js';
 
 const IDENTITY = { surname: 'Sample', givenNames: 'Ada Maria', dateOfBirth: '1984-02-29' };
@@ -95,6 +95,8 @@ describe('when an owner protects a secret step by step', () => {
   });
 
   it('asks for the memorable information twice, and hides the first entry', async () => {
+    await chooseSentence(page);
+    await passContact(page);
     await page.getByRole('button', { name: 'Protect it now' }).click();
     await expectText('Enter your memorable information');
     const first = page.getByLabel('Memorable information', { exact: true });
@@ -158,8 +160,11 @@ describe('when only the keyboard is used', () => {
     await page.keyboard.press('ArrowUp');
     await typeInto(page, 'Note', 'under the third stone');
     await pressOn(page, 'Continue');
+    await pressTabTo(page, 'With my name');
+    await page.keyboard.press('ArrowDown');
     await typeInto(page, 'Memorable information', MEMORABLE);
     await typeInto(page, 'Type it again', MEMORABLE);
+    await pressOn(page, 'I have neither', 'Space');
     await pressOn(page, 'Protect it now');
     await heading('Your backup is protected');
   });

@@ -70,7 +70,7 @@ async function photographEnrolment(
   await page.getByText(/Valid seed/).waitFor();
   await clickContinue(page);
   await typeMemorable(page, OWNER.memorable);
-  await page.getByLabel('Email for warnings').fill(OWNER.mail);
+  await page.getByLabel('Phone or email').fill(OWNER.mail);
   await page.getByRole('button', { name: 'Protect it now' }).click();
   await page.waitForURL(/#\/kit\//);
   // The line about what is left for later is complete once the guardians have answered.

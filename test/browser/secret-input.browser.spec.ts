@@ -18,7 +18,7 @@ import {
   Person,
   Reviewer,
   importDeviceState,
-  correctName,
+  chooseSentence, correctName,
   typeMemorable,
 } from './harness/index.js';
 
@@ -47,7 +47,7 @@ const switchTo = (kind: 'Seed' | 'File' | 'Note'): Promise<void> => page.getByRo
 async function start(kind: 'Seed' | 'File'): Promise<void> {
   await goHome(page);
   await goToPath(page, '/protect');
-  await page.getByRole('button', { name: 'Valley mint' }).click();
+  await page.getByRole('button', { name: 'Valley mint' }).first().click();
   await switchTo(kind);
 }
 
@@ -161,6 +161,7 @@ describe('when a seed is typed', () => {
     const lists = () => requested.filter((url) => url.includes('optional-strength'));
     expect(lists()).toEqual([]);
     await clickContinue(page);
+    await chooseSentence(page);
     await memorable().fill(MEMORABLE);
     await expectText('Strong');
     // The page fetches the lists, and then runs them from the cache.

@@ -81,8 +81,8 @@ it('gives her items one address, after a change that reached only one', async ()
   await follow(/Finish your change/);
   await follow('Use one address for all');
   await expect(page.getByLabel('Use it for my other items too')).toBeVisible();
-  expect(await page.getByLabel('Email (optional)').inputValue()).toBe('new@example.org');
-  await page.getByLabel('Email (optional)').fill('third@example.org');
+  expect(await page.getByLabel('Phone or email').inputValue()).toBe('new@example.org');
+  await page.getByLabel('Phone or email').fill('third@example.org');
   await reviewer.look(page, 'address-for-all');
   await page.getByRole('button', { name: 'Save', exact: true }).click();
   await page.waitForURL(/#\/backups$/);

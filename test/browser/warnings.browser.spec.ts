@@ -51,11 +51,11 @@ describe('when an owner types an e-mail address while protecting a secret', () =
     await follow(/Protect a secret/);
     await enterInvite(page, federation.plainInvite(), identity);
     await typeNote(page, 'a note');
-    await page.getByLabel('Email for warnings').fill('ada@example');
+    await page.getByLabel('Phone or email').fill('ada@example');
     await page.keyboard.press('Tab');
-    await expectText('Enter an email address such as name@example.org.');
+    await expectText('one email address such as name@example.org.');
     await reviewer.look(page, 'warnings-typed');
-    await page.getByLabel('Email for warnings').fill('ada@example.org');
+    await page.getByLabel('Phone or email').fill('ada@example.org');
     await typeMemorable(page, 'the blue boat at Arosa');
     await press('Protect it now');
     await page.getByRole('heading', { name: 'Your backup is protected' }).waitFor({ timeout: 60_000 });
@@ -95,13 +95,13 @@ describe('when an owner types an e-mail address while protecting a secret', () =
   it('lets the owner remove the address, add another and confirm it', async () => {
     const save = async (link: string, address: string): Promise<void> => {
       await follow(link);
-      await page.getByLabel('Email (optional)').fill(address);
+      await page.getByLabel('Phone or email').fill(address);
       await press('Save');
       await openItem(page);
     };
-    await save('Change the address', '');
-    await expectText('Email warnings are off');
-    await save('Add an address', 'new@example.org');
+    await save('Change phone or email', '');
+    await expectText('No message can warn you');
+    await save('Add a phone or email', 'new@example.org');
     await expectText('Confirm your email address');
     await press('Send me a code');
     await expectText(/^Sent by Guardian 2/);
@@ -111,8 +111,8 @@ describe('when an owner types an e-mail address while protecting a secret', () =
     await press('Confirm');
     await expectText('Email warnings are on');
     await expectText('Cannot email you: Guardian 1, Guardian 3.');
-    await follow('Change the address');
-    await expectText(/previous address keeps getting warnings for 30 days/);
+    await follow('Change phone or email');
+    await expectText(/previous number or address keeps getting warnings for 30 days/);
     await reviewer.look(page, 'warnings-change');
     await page.getByLabel('Language', { exact: true }).selectOption('es');
     expect(await findUntranslated(page)).toEqual([]);
@@ -124,7 +124,7 @@ describe('when an owner types an e-mail address while protecting a secret', () =
     await follow(/Protect a secret/);
     await enterInvite(page, federation.plainInvite(), newIdentity());
     await typeNote(page, 'another note');
-    await page.getByLabel('Email for warnings').fill('bea@example.org');
+    await page.getByLabel('Phone or email').fill('bea@example.org');
     await typeMemorable(page, 'the red boat at Arosa');
     await press('Protect it now');
     await expectText('Your email for warnings isn’t confirmed yet.');

@@ -129,7 +129,7 @@ it('offers the children for the next item, keeps them over a reload, and asks fo
   await steps.goToPath(page, '/protect');
   await press('Valley mint');
   await reviewNote();
-  expect(await page.getByRole('checkbox', { checked: true }).count()).toBe(0);
+  expect(await page.getByRole('checkbox', { name: 'Keller', checked: true }).count()).toBe(0);
   await tick('Eva Keller').check();
   await expect(page.getByText('you gave Eva Keller before will not open this item')).toBeVisible();
   await tick('Ben Keller').check();

@@ -105,7 +105,7 @@ it('leaves a seed and a will to her son', async () => {
   await steps.clickContinue(page);
   await steps.enterInvite(page, (await federation.createInvite()).code, ANNA);
   await typeSeed(SAVINGS);
-  await page.getByLabel('Email for warnings').fill(MAIL);
+  await page.getByLabel('Phone or email').fill(MAIL);
   await steps.typeMemorable(page, MEMORABLE);
   await copyPhrase('Ben');
   await press('Protect it now');

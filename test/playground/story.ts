@@ -19,7 +19,7 @@ const ENROLMENT = {
   'Wallet seed': SEEDS.owner,
   ...MEMORABLE,
   'Type it again': OWNER.memorable,
-  'Email for warnings': OWNER.mail,
+  'Phone or email': OWNER.mail,
 };
 
 interface Cast {

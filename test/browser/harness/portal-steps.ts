@@ -60,8 +60,25 @@ export async function typeNote(page: Page, note: string): Promise<void> {
   await clickContinue(page);
 }
 
-/** Types the memorable information twice, on the last step. */
+/** Answers the last step's question with a sentence. */
+export const chooseSentence = (page: Page): Promise<void> =>
+  page.getByRole('radio', { name: 'With my name and a sentence' }).check();
+
+/** Answers it with the name alone. */
+export const chooseName = (page: Page): Promise<void> =>
+  page.getByRole('radio', { name: 'With my name', exact: true }).check();
+
+/** Says that she has no phone or email, unless the last step already has one. One that is typed later still counts. */
+export async function passContact(page: Page): Promise<void> {
+  await page.getByLabel('Phone or email').waitFor();
+  const neither = page.getByRole('checkbox', { name: 'I have neither' });
+  if (await neither.isVisible()) await neither.check();
+}
+
+/** Chooses a sentence on the last step, types it twice, and goes on as {@link passContact}. */
 export async function typeMemorable(page: Page, memorable: string): Promise<void> {
+  await chooseSentence(page);
+  await passContact(page);
   await page.getByLabel('Memorable information', { exact: true }).fill(memorable);
   await page.getByLabel('Type it again, from memory').fill(memorable);
 }
@@ -89,6 +106,33 @@ export async function enrolNote(page: Page, invite: string, { identity, memorabl
   await enterInvite(page, invite, identity);
   await typeNote(page, note);
   await typeMemorable(page, memorable);
+  await page.getByRole('button', { name: 'Protect it now' }).click();
+  await page.getByRole('heading', { name: 'Your backup is protected' }).waitFor();
+}
+
+/** What a member enters when she enrols from her slip. */
+interface FromSlip {
+  readonly seed: string;
+  /** For “Phone or email”, in place of the slip's number. */
+  readonly contact?: string;
+}
+
+/**
+ * Enrols a seed by name from a slip that has a number, or with `contact`, and ends on “Your backup is protected”.
+ *
+ * @param page - has just opened the slip's link, or shows the field for an invite if `code` is given
+ */
+export async function enrolFromSlip(page: Page, { seed, contact }: FromSlip, code?: string): Promise<void> {
+  if (code !== undefined) {
+    await page.getByLabel(/^Invite code/).fill(code);
+    await clickContinue(page);
+  }
+  await page.getByRole('radio', { name: 'A guardian, in person' }).check();
+  await clickContinue(page);
+  await page.getByRole('textbox', { name: 'Wallet seed' }).fill(seed);
+  await clickContinue(page);
+  await chooseName(page);
+  if (contact !== undefined) await page.getByLabel('Phone or email').fill(contact);
   await page.getByRole('button', { name: 'Protect it now' }).click();
   await page.getByRole('heading', { name: 'Your backup is protected' }).waitFor();
 }

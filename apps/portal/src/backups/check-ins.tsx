@@ -22,6 +22,7 @@ export function CheckIns({ backups, federation, isRoutine = false }: CheckInsPro
   const { deaths = [], backups: healths = [] } = useCheckUp(federation.federationId).checkUp.data ?? {};
   const kept = backups
     .filter(({ federationId, endsAt }) => federationId === federation.federationId && endsAt === null)
+    .filter(({ doubt }) => doubt === undefined)
     .filter(({ backupId }) => healths.every((each) => each.backupId !== backupId || each.takenOver === null))
     .map(withOwnerName);
   const groups = groupByOwner(kept, deaths, now);

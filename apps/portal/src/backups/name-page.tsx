@@ -80,5 +80,5 @@ function NameForm({ backups }: { readonly backups: readonly BackupOverview[] }):
 export default function NamePage(): React.JSX.Element {
   const { data, error } = useOverview();
   if (data === undefined) return error === null ? <Waiting /> : <Problem error={error} />;
-  return <NameForm backups={data.backups.filter(({ endsAt }) => endsAt === null)} />;
+  return <NameForm backups={data.backups.filter(({ endsAt, doubt }) => endsAt === null && doubt === undefined)} />;
 }

@@ -32,10 +32,13 @@ function inviteOf({ federationId, configId, epoch, guardians }: FederationView):
   };
 }
 
+/** An invite without an enrolment token or names. */
+export const plainInvite = (federation: FederationView): string => encodeInvite(inviteOf(federation));
+
 /** The code inside a split kit: no enrolment token, no names and every guardian's address. */
 export const codeInSplitKit = (federation: FederationView, backupIds: readonly BackupId[]): string =>
   backupIds.length === 0
-    ? encodeInvite(inviteOf(federation))
+    ? plainInvite(federation)
     : encodePaperCode({ kind: 'kit', invite: inviteOf(federation), backupIds });
 
 export const codeOnPaper = (

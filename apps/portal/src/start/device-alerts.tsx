@@ -4,10 +4,13 @@ import { Hint } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { FinishedEnrolments } from '../backups/enrolment/finished-enrolments.js';
 import { NoSenderNotice } from '../backups/no-sender-notice.js';
-import { findingsOf, wordingOf } from '../backups/notices/findings.js';
+import { type Finding, findingsOf, wordingOf } from '../backups/notices/findings.js';
 import { type Notice, Ranked } from '../backups/notices/ranked.js';
 import { useChecked, useCheckUp } from '../backups/use-check-up.js';
 import { AlertLink } from './alert-link.js';
+
+/** The start page lists these among its tasks. */
+const AS_TASKS: readonly Finding['kind'][] = ['doubted', 'needsKit'];
 
 interface FederationProps {
   readonly federation: FederationView;
@@ -40,7 +43,7 @@ export default function DeviceAlerts({ overview }: { readonly overview: DeviceOv
     ...results.flatMap(({ federation, findings }): Notice[] => {
       const id = federation.federationId;
       return [
-        ...findings.map((finding) => ({
+        ...findings.filter(({ kind }) => !AS_TASKS.includes(kind)).map((finding) => ({
           kind: finding.kind,
           id,
           content: <AlertLink kind={wordingOf(finding)} federation={federation} />,

@@ -22,6 +22,8 @@ const TEXTS: Readonly<Partial<Record<string, string>>> = {
   change: 'start.nextChange',
   checkUp: 'start.nextCheckUp',
   review: 'start.nextReview',
+  moveFunds: 'start.alerts.doubted.text',
+  saveKit: 'start.alerts.needsKit.text',
   kit: 'start.nextKit',
   letters: 'start.nextLetters',
   restored: 'start.nextRestored',

@@ -35,12 +35,12 @@ import { findObstacle, type RenewalObstacle } from '../owner/enrolment/stored-en
 import { finishesByItself } from '../owner/finish-enrolments.js';
 import { hasLaterRound } from '../owner/vault-share/rounds.js';
 import { unfinishedChangesIn, type UnfinishedChange } from '../owner/life-events/unfinished-changes.js';
-import { hasSideKey } from '../owner/owner-key.js';
+import { getOwnerKey, hasSideKey } from '../owner/owner-key.js';
 import { hasNameLock } from '../owner/version-locks.js';
 import { isUnopenedWill } from '../owner/unopened-will.js';
 import { lacksSpare } from '../owner/enrolment/spare.js';
 import { reportedCorrection } from '../core/clock-correction.js';
-import { readPendingBeneficiaries } from '../owner/read-policy.js';
+import { readPendingBeneficiaries, readPlan } from '../owner/read-policy.js';
 import { isSealedFor } from '../owner/enrolment/stage-and-commit.js';
 
 /** The device state without secrets. */
@@ -91,6 +91,8 @@ export interface BackupOverview extends Readonly<Pick<StoredBackup, 'identity' |
   readonly lock?: 'name';
   /** Set while only a kit that she has yet to save lets guardians match it. See `recordKit`. */
   readonly needsKit?: true;
+  /** Set once she has saved a kit with its id on this device. */
+  readonly isOnKit?: true;
   /** Set if it was recovered with a doubt. It can only be closed: until it has `endsAt` or `isDisowned`, she must move its funds. */
   readonly doubt?: SeedDoubt;
   /** Set if she has said that this doubted backup is someone else's. See `answerDoubt`. */
@@ -109,6 +111,8 @@ export interface BackupOverview extends Readonly<Pick<StoredBackup, 'identity' |
   readonly hasSideKey?: true;
   /** The owner's warning address; null if there is none. */
   readonly mail: OwnMail | null;
+  /** The owner's contact text, such as her phone number. Missing if it is empty. */
+  readonly contact?: string;
 }
 
 interface HeirsOverview {
@@ -205,6 +209,7 @@ export async function deviceOverview(context: ClientContext): Promise<DeviceOver
         hasLaterRound: hasLaterRound(backup, state.backups),
         ...(hasSideKey(state, backup) && { hasSideKey: true as const }),
         mail: await mailOf(state, backup),
+        ...(await contactOf(state, backup)),
       })),
     ),
     enrolments: await Promise.all(
@@ -231,6 +236,12 @@ export async function deviceOverview(context: ClientContext): Promise<DeviceOver
       joinedAt,
     })),
   };
+}
+
+async function contactOf(state: DeviceState, backup: StoredBackup): Promise<Pick<BackupOverview, 'contact'>> {
+  if (!state.owners.some(({ key }) => key === backup.ownerKey)) return {};
+  const { contact = '' } = (await readPlan(backup, getOwnerKey(state, backup)))?.owner ?? {};
+  return contact === '' ? {} : { contact };
 }
 
 export function claimOverview(claim: DeviceState['claims'][number]): ClaimOverview {
@@ -285,6 +296,7 @@ function backupOverview(
     heirs: inheritance === undefined ? null : { unlock: inheritance.unlock, silenceSeconds },
     ...(hasNameLock(backup) && { lock: 'name' }),
     ...(backup.ground === 'kit-due' && { needsKit: true }),
+    ...(backup.ground === 'kit' && { isOnKit: true }),
     ...(backup.doubt && { doubt: backup.doubt }),
     ...(backup.isDisowned && { isDisowned: true }),
     isWill: recovery === undefined,

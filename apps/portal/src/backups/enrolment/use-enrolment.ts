@@ -91,6 +91,8 @@ export function useEnrolment(target: EnrolmentTarget): Enrolment {
       identity,
       remembersName: true,
       ...lock,
+      // `afterEnrolment` leads to the kit if nothing else ties the backup to her.
+      savesKit: lock.lock === 'name',
       secrets: [...secretsOf(secret), ...(heirs === null ? [] : messageIn(message, t('family.way.messageLabel')))],
       label: secret.label,
       despite: secret.despite,

@@ -11,6 +11,7 @@ import { GuardianContacts } from '../enrolment/federation-check.js';
 import { Folded } from '../enrolment/folded.js';
 import { PostQuantum } from '../post-quantum.js';
 import { Warnings } from '../warnings.js';
+import { DoubtedItem } from './doubted-item.js';
 import { isCurrent, type Item } from './item-state.js';
 
 interface ItemProps {
@@ -108,6 +109,13 @@ export function ItemDetails(props: ItemProps & { readonly hasWarnings: boolean }
   const owner = ownerNameOf(backup);
   const closed = health?.closed;
   const holders = health === undefined || endsAt !== null ? null : <BackupHealthList {...{ health, federation }} />;
+  if (backup.doubt !== undefined) {
+    return (
+      <Stack gap="sm" pb="sm">
+        {isCurrent(item) ? <DoubtedItem {...{ backup, federation }} /> : <Text>{t('list.doubted.closed')}</Text>}
+      </Stack>
+    );
+  }
   return (
     <Stack gap="sm" pb="sm">
       <Hint>{t('backups.of', { federation: federation.name, when: format.date(backup.committedAt) })}</Hint>

@@ -7,6 +7,7 @@ import { gravestFirst, TROUBLES } from '../notices/rank.js';
 /** The states of an item without trouble. The first that applies is shown. */
 const REMARKS = [
   'erased',
+  'disowned',
   'erasing',
   'deleted',
   'deleting',
@@ -57,7 +58,7 @@ export function itemOf(
     opened: !isTakenOver && recovered.includes(backup.backupId),
     takenOver: isTakenOver,
     handed: backup.heirsSince !== null,
-    doubted: isManaged && backup.doubt !== undefined && !isPending('deletion'),
+    doubted: isManaged && backup.doubt !== undefined && backup.isDisowned !== true && !isPending('deletion'),
     needsKit: isManaged && kitNeedOf(backup) === 'required',
     deletedElsewhere: isKept && known.deletedFrom !== undefined && !isPending('deletion'),
     replaced: isKept && known.deletedFrom === undefined && known.replacedBy !== undefined,
@@ -69,6 +70,7 @@ export function itemOf(
     // Silence from too many guardians says nothing about what they hold.
     atRisk: isExpected && isHeard && known.isRecoverable === false && known.isLost !== true,
     erased: known.isErased === true,
+    disowned: backup.isDisowned === true,
     erasing: !isKept && (known.closed?.requestedAt ?? null) !== null,
     deleted: !isKept,
     deleting: isPending('deletion'),
@@ -92,7 +94,7 @@ export const isCurrent = ({ endsAt, health }: Pick<Item, 'endsAt' | 'health'>): 
   endsAt === null && (health?.takenOver ?? health?.deletedFrom ?? health?.replacedBy) === undefined;
 
 export interface ListStatus {
-  readonly kind: 'attention' | 'unchecked' | 'deleted' | 'partly' | 'held';
+  readonly kind: 'attention' | 'unchecked' | 'deleted' | 'none' | 'partly' | 'held';
   /** The items that need attention, or else the guardians that confirmed the item with the fewest. */
   readonly count?: number;
 }
@@ -101,10 +103,10 @@ export interface ListStatus {
 export function statusOf(items: readonly Item[], isChecked: boolean): ListStatus {
   const troubled = items.filter(({ state }) => isTrouble(state));
   if (troubled.length > 0) return { kind: 'attention', count: troubled.length };
-  const kept = items.filter(isCurrent);
+  const kept = items.filter((item) => isCurrent(item) && item.state !== 'disowned');
   const healths = kept.flatMap(({ health }) => health ?? []);
   if (!isChecked || healths.length < kept.length) return { kind: 'unchecked' };
-  if (kept.length === 0) return { kind: 'deleted' };
+  if (kept.length === 0) return { kind: items.some(({ state }) => state === 'disowned') ? 'none' : 'deleted' };
   const count = Math.min(...healths.map(({ healthy }) => healthy));
   return { kind: kept.every(({ state }) => state === 'held') ? 'held' : 'partly', count };
 }

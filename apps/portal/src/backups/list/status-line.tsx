@@ -10,6 +10,7 @@ const ICONS: Readonly<Record<ListStatus['kind'], IconName>> = Object.freeze({
   attention: 'warning',
   unchecked: 'clock',
   deleted: 'info',
+  none: 'info',
   partly: 'info',
   held: 'check',
 });
