@@ -122,6 +122,11 @@ describe('when an owner edits an inheritance plan', () => {
   it('shows the saved plan, and announces a delay for looser conditions', async () => {
     await goToPath(page, '/backups');
     await showStep(page, 'warnings');
+    await follow('Add a phone or email');
+    await page.getByLabel('Phone or email').fill('ada@example.org');
+    await press('Save');
+    await page.waitForURL(/#\/backups$/);
+    await showStep(page, 'warnings');
     await expectText(/ada@example\.org/);
     await look('mail-no-sender');
     await goToPath(page, '/inheritance');

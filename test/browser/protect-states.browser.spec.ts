@@ -18,7 +18,9 @@ import {
   typeMemorable,
   typeNote,
   continueToKit,
-  chooseSentence, passContact, correctName,
+  chooseSentence,
+  passContact,
+  correctName,
 } from './harness/index.js';
 
 const IDENTITY = { surname: 'Sample', givenNames: 'Ada Maria', dateOfBirth: '1984-02-29' };

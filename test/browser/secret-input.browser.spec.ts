@@ -18,7 +18,8 @@ import {
   Person,
   Reviewer,
   importDeviceState,
-  chooseSentence, correctName,
+  chooseSentence,
+  correctName,
   typeMemorable,
 } from './harness/index.js';
 

@@ -32,7 +32,8 @@ function Change({ own, forPlan = false }: ChangePageProps & { readonly own: Plan
   const current: HeirsChoice = { to: 'plan', plan: backupId };
   const [chosen, keep, forget] = useSessionState<HeirsChoice>(`wardkeep-who-${backupId}`, { to: 'nobody' });
   const federation = own.overview.federations.find((each) => each.federationId === backup?.federationId);
-  if (backup === undefined || backup.doubt !== undefined || federation === undefined) return <Navigate replace to="/backups" />;
+  if (backup === undefined || backup.doubt !== undefined || federation === undefined)
+    return <Navigate replace to="/backups" />;
   const { label } = backup;
   const isByName = backup.lock === 'name';
   if (place !== 'intro') {

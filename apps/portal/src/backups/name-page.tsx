@@ -1,6 +1,7 @@
-import { Checkbox, Stack } from '@mantine/core';
+import { Checkbox, Stack, Text } from '@mantine/core';
 import type { BackupOverview } from '@wardkeep/client/browser';
 import { isSamePerson, itemsOfPerson } from '@wardkeep/client/internal';
+import type { IdentityInput } from '@wardkeep/protocol/internal';
 import { ErrorNotice, ErrorText, Page, useNow } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -12,6 +13,8 @@ import { Waiting } from '../shell/waiting.js';
 import { NOBODY } from './enrolment/person.js';
 import { ownerNameOf, withOwnerName } from './enrolment/enrolled-identity.js';
 import { IdentityForm } from './enrolment/identity-form.js';
+import { Folded } from './enrolment/folded.js';
+import { NewSlip } from './enrolment/new-slip.js';
 import { presentNameOf } from './enrolment/same-owner.js';
 import { UnrestoredNotice } from './unrestored-notice.js';
 import { fullName } from '../shell/full-name.js';
@@ -35,13 +38,19 @@ function NameForm({ backups }: { readonly backups: readonly BackupOverview[] }):
       backups.some((each) => each.federationId === federationId && chosen.includes(each.backupId)),
   );
   const [isUnchanged, setUnchanged] = useState(false);
+  const [ofSlip, setOfSlip] = useState<IdentityInput | null>(null);
   return (
     <Page title={t('backups.rename')} text={t('newName.text')}>
       <UnrestoredNotice />
       <UnfinishedNotice items={unfinished} />
+      <Text>{t('slip.forName')}</Text>
+      <Folded title={t('slip.have')}>
+        <NewSlip federationIds={backups.map(({ federationId }) => federationId)} onTaken={setOfSlip} />
+      </Folded>
       <IdentityForm
+        key={JSON.stringify(ofSlip)}
         whose="own"
-        initial={{ ...NOBODY, identity: former ?? NOBODY.identity }}
+        initial={{ ...NOBODY, identity: ofSlip ?? former ?? NOBODY.identity }}
         disabled={chosen.length === 0 || unfinished.length > 0 || task.isRunning}
         onBack={() => void navigate('/backups')}
         onDone={({ identity }) => {

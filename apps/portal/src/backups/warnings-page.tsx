@@ -82,7 +82,11 @@ function WarningsForm({ backup, federation, policy }: Own): React.JSX.Element {
             );
           })}
           {task.error === null ? null : <TooFewNotice error={task.error} federation={federation} />}
-          <BackAndNext onBack={() => void navigate('/backups')} next={t('warnings.save')} loading={task.isRunning || entry.fault === 'loading'} />
+          <BackAndNext
+            onBack={() => void navigate('/backups')}
+            next={t('warnings.save')}
+            loading={task.isRunning || entry.fault === 'loading'}
+          />
         </Stack>
       </Form>
     </Page>

@@ -84,7 +84,9 @@ export function Warnings({ backup, federation, health, isStep = false }: Warning
   const namesOf = (key: 'senders' | 'nonSenders'): string =>
     federation.guardians.flatMap(({ index, name }) => (health?.mail?.[key].includes(index) ? [name] : [])).join(', ');
   const lists =
-    (isStep && !isReady) || ['noAddress', 'noSender', 'byPhone'].includes(state) ? [] : (['senders', 'nonSenders'] as const);
+    (isStep && !isReady) || ['noAddress', 'noSender', 'byPhone'].includes(state)
+      ? []
+      : (['senders', 'nonSenders'] as const);
   const action = state === 'noAddress' ? 'add' : state === 'fromContact' ? 'check' : 'change';
   return (
     <Alert

@@ -1,6 +1,13 @@
 import type { FederationView } from '@wardkeep/client/browser';
 import { decodeBase64url } from '@wardkeep/crypto/internal';
-import { type BackupId, encodeInvite, encodePaperCode, type Invite, type PaperCode, printableCode } from '@wardkeep/protocol/internal';
+import {
+  type BackupId,
+  encodeInvite,
+  encodePaperCode,
+  type Invite,
+  type PaperCode,
+  printableCode,
+} from '@wardkeep/protocol/internal';
 
 /** What kits and letters say about a federation. None of it is secret or grants access. */
 export interface KitContent {

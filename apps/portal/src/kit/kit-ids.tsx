@@ -9,9 +9,11 @@ export function KitIds({ backupIds }: { readonly backupIds: readonly BackupId[] 
     <div>
       {t('kit.ids', { count: backupIds.length })}
       {backupIds.map((backupId) => (
-        <div key={backupId}><code translate="no" data-kit-id>
-          {kitIdOf(backupId)}
-        </code></div>
+        <div key={backupId}>
+          <code translate="no" data-kit-id>
+            {kitIdOf(backupId)}
+          </code>
+        </div>
       ))}
     </div>
   );

@@ -29,14 +29,22 @@ interface Sheet {
   readonly hasSentence: boolean;
 }
 
-function KitSheet({ federation, sheet }: { readonly federation: FederationView; readonly sheet: Sheet }): React.JSX.Element {
+function KitSheet({
+  federation,
+  sheet,
+}: {
+  readonly federation: FederationView;
+  readonly sheet: Sheet;
+}): React.JSX.Element {
   const { owner, backupIds, hasSentence } = sheet;
   const { t } = useTranslation('later');
   const digest = useQuery(ownDigestQuery).data ?? null;
   const kit = kitContent(federation);
   const hasIds = backupIds.length > 0;
   const last = !hasSentence ? 'open' : hasIds ? 'memorableIfAsked' : 'memorable';
-  const warning = hasSentence ? { title: t('kit.warning'), text: t('kit.noSecrets') } : { title: t('kit.warningByName'), text: t('kit.noSeed') };
+  const warning = hasSentence
+    ? { title: t('kit.warning'), text: t('kit.noSecrets') }
+    : { title: t('kit.warningByName'), text: t('kit.noSeed') };
   return (
     <PaperSheet
       clockAheadMs={federation.clockCorrectedMs}
@@ -50,7 +58,9 @@ function KitSheet({ federation, sheet }: { readonly federation: FederationView; 
           <KitIds backupIds={backupIds} />
         </>
       }
-      steps={['words', ...(hasIds ? ['bring'] : []), 'wait', last].map((step) => t(`kit.lost.${step}`, { ...kit.approvals }))}
+      steps={['words', ...(hasIds ? ['bring'] : []), 'wait', last].map((step) =>
+        t(`kit.lost.${step}`, { ...kit.approvals }),
+      )}
       warning={warning}
       footer={
         digest === null ? null : (
@@ -88,14 +98,19 @@ function Kit(props: {
   const added = backups.find(({ backupId }) => backupId === arrival.backupId);
   const onUsed = (): void => record(federation, 'kit', sheetOf(backups).backupIds);
   return (
-    <Page title={t(isRequired ? 'kit.requiredTitle' : 'kit.title')} text={t(isRequired ? 'kit.requiredText' : 'kit.text')}>
+    <Page
+      title={t(isRequired ? 'kit.requiredTitle' : 'kit.title')}
+      text={t(isRequired ? 'kit.requiredText' : 'kit.text')}
+    >
       {wasRequired && !isRequired ? (
         <Alert color="ward" role="status" icon={<Icon name="check" />} title={t('kit.doneTitle')}>
           {t('kit.keepAway')}
         </Alert>
       ) : null}
       {wasRequired ? <EnrolledNotices arrival={arrival} /> : null}
-      {backupIds.length === 0 ? null : <NameOption choice={choice} unnamed={sheets[0]?.[1].owner === null ? backupIds : []} />}
+      {backupIds.length === 0 ? null : (
+        <NameOption choice={choice} unnamed={sheets[0]?.[1].owner === null ? backupIds : []} />
+      )}
       <PaperActions title={t('kit.title')} file="wardkeep-kit" onUsed={onUsed} />
       <Papers>
         {sheets.map(([key, sheet]) => (
@@ -143,7 +158,9 @@ export default function KitPage(): React.JSX.Element {
   if (overview.data === undefined) return overview.error === null ? <Waiting /> : <Problem error={overview.error} />;
   const federation = overview.data.federations.find((each) => each.federationId === federationId);
   if (federation === undefined) return <Absent to="/backups" />;
-  const backups = overview.data.backups.filter((each) => each.federationId === federationId && !each.isWill && each.doubt === undefined);
+  const backups = overview.data.backups.filter(
+    (each) => each.federationId === federationId && !each.isWill && each.doubt === undefined,
+  );
   if (arrival.enrolled === true && arrival.needsKit !== true) return <Enrolled arrival={arrival} />;
   return <Kit {...{ federation, backups, arrival }} />;
 }

@@ -69,7 +69,11 @@ function Split({ federation }: { readonly federation: FederationView }): React.J
   const [sheets, setSheets] = useState<readonly KitSheet[] | null>(null);
   const [isTooMuch, setTooMuch] = useState(false);
   const split = async (): Promise<void> => {
-    const kit = encodePaperKit({ ...kitContent(federation), invite: codeInSplitKit(federation, backupIds), note: note.trim() });
+    const kit = encodePaperKit({
+      ...kitContent(federation),
+      invite: codeInSplitKit(federation, backupIds),
+      note: note.trim(),
+    });
     try {
       setSheets(await splitKit(kit, needed, count, systemRng));
     } catch (thrown) {

@@ -43,11 +43,13 @@ export default function DeviceAlerts({ overview }: { readonly overview: DeviceOv
     ...results.flatMap(({ federation, findings }): Notice[] => {
       const id = federation.federationId;
       return [
-        ...findings.filter(({ kind }) => !AS_TASKS.includes(kind)).map((finding) => ({
-          kind: finding.kind,
-          id,
-          content: <AlertLink kind={wordingOf(finding)} federation={federation} />,
-        })),
+        ...findings
+          .filter(({ kind }) => !AS_TASKS.includes(kind))
+          .map((finding) => ({
+            kind: finding.kind,
+            id,
+            content: <AlertLink kind={wordingOf(finding)} federation={federation} />,
+          })),
         { kind: 'moved', id, content: <MovedLink federation={federation} /> },
         { kind: 'noSender', id, content: <NoSenderNotice federationId={id} backups={backups} /> },
       ];

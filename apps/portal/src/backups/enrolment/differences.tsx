@@ -13,6 +13,10 @@ interface DifferencesProps {
   readonly order?: 2 | 3;
 }
 
+/** Without her sentence the backup opens more easily, and nothing in it is lost. */
+const asShown = (each: Difference): Difference =>
+  each.subject === 'memorable' && each.change === 'dropped' ? { ...each, change: 'loosened' } : each;
+
 /** What a change does to a backup, losses first. */
 export function Differences({ differences, order = 2 }: DifferencesProps): React.JSX.Element {
   const { t, i18n } = useTranslation('later');
@@ -35,13 +39,15 @@ export function Differences({ differences, order = 2 }: DifferencesProps): React
   };
   const notesOf = ({ change, subject, reason }: Difference): string[] => [
     ...(reason === undefined ? [] : [t(`differences.reasons.${reason}`)]),
-    ...(subject === 'memorable' ? [t('differences.typedTwice')] : []),
+    ...(subject === 'memorable' && change !== 'loosened'
+      ? [t(change === 'added' ? 'differences.onlyNewSeed' : 'differences.typedTwice')]
+      : []),
     ...(subject === 'phrase' && change === 'replaced' ? [t('differences.newPhrase')] : []),
   ];
   return (
     <>
       {ORDER.map((change) => {
-        const group = differences.filter((each) => each.change === change);
+        const group = differences.map(asShown).filter((each) => each.change === change);
         const notes = [...new Set(group.flatMap(notesOf))];
         return group.length === 0 ? null : (
           <SectionCard key={change} order={order} title={t(`differences.changes.${change}`)}>

@@ -34,15 +34,17 @@ export function FinishedEnrolments({ overview }: { readonly overview: DeviceOver
   return (
     <ul className="portal-doors" aria-live="polite">
       {/* One that needs a kit has a notice of its own. */}
-      {finished.filter((backup) => kitNeedOf(backup) !== 'required').map(({ backupId, federationId, label, heirs }) => (
-        <ActionLink
-          key={backupId}
-          to={heirs === null ? `/kit/${federationId}` : `/inheritance/letters?backup=${backupId}`}
-          icon="check"
-          title={t('start.finished', { label })}
-          text={t(heirs === null ? 'start.finishedKit' : 'start.finishedLetters')}
-        />
-      ))}
+      {finished
+        .filter((backup) => kitNeedOf(backup) !== 'required')
+        .map(({ backupId, federationId, label, heirs }) => (
+          <ActionLink
+            key={backupId}
+            to={heirs === null ? `/kit/${federationId}` : `/inheritance/letters?backup=${backupId}`}
+            icon="check"
+            title={t('start.finished', { label })}
+            text={t(heirs === null ? 'start.finishedKit' : 'start.finishedLetters')}
+          />
+        ))}
     </ul>
   );
 }

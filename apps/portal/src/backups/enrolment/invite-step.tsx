@@ -1,6 +1,13 @@
 import { Button, Stack, Text } from '@mantine/core';
 import type { DeviceOverview, FederationView } from '@wardkeep/client/browser';
-import { encodeInvite, type IdentityInput, looksLikeAddress, parseInvite, parseNodeAddress, splitLink } from '@wardkeep/protocol/internal';
+import {
+  encodeInvite,
+  type IdentityInput,
+  looksLikeAddress,
+  parseInvite,
+  parseNodeAddress,
+  splitLink,
+} from '@wardkeep/protocol/internal';
 import { errorCode, ErrorNotice, Icon, QrScanner } from '@wardkeep/ui';
 import { useEffect, useEffectEvent, useState } from 'react';
 import { useTranslation } from 'react-i18next';

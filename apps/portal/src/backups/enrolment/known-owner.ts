@@ -28,5 +28,8 @@ export function knownReach({ replaces, others, heirs }: Sources, identity: Ident
   if (replaces !== undefined) return { contact: replaces.contact ?? '', mail: replaces.mail?.address ?? '' };
   const ofPlan = heirs === null || heirs.isOfOtherOwner === true ? undefined : templateOf(heirs)?.plan?.owner;
   const { contact, mail } = reachOfPerson(others, identity, now);
-  return { contact: ofPlan === undefined || ofPlan.contact === '' ? contact : ofPlan.contact, mail: ofPlan?.mail ?? mail };
+  return {
+    contact: ofPlan === undefined || ofPlan.contact === '' ? contact : ofPlan.contact,
+    mail: ofPlan?.mail ?? mail,
+  };
 }

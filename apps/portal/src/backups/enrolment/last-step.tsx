@@ -12,7 +12,14 @@ import { BackAndNext } from '../../shell/back-and-next.js';
 import { EnrolmentError } from '../overridden-notice.js';
 import { RenewalDifferences } from './differences.js';
 import { Folded } from './folded.js';
-import { isByName, LockQuestion, MemorableFields, type RecoveryDraft, recoveryFault, WillOption } from './owner-fields.js';
+import {
+  isByName,
+  LockQuestion,
+  MemorableFields,
+  type RecoveryDraft,
+  recoveryFault,
+  WillOption,
+} from './owner-fields.js';
 import type { OwnerDraft } from './person.js';
 import { type ReachEntry, ReachInput } from './reach-input.js';
 import { Review, type ReviewProps } from './review.js';
@@ -43,7 +50,9 @@ interface LastStepProps extends Omit<ReviewProps, 'isWill' | 'delaySeconds' | 'i
 
 /** Moves to the first field that is marked as wrong, which on a phone may be a screen above the button. */
 function showFirstFault(): void {
-  requestAnimationFrame(() => document.querySelector<HTMLElement>('#content :is([aria-invalid=true], [data-invalid])')?.focus());
+  requestAnimationFrame(() =>
+    document.querySelector<HTMLElement>('#content :is([aria-invalid=true], [data-invalid])')?.focus(),
+  );
 }
 
 function MemorableHint({
@@ -75,7 +84,8 @@ function MemorableHint({
  * cannot commit before she has seen the rest.
  */
 export function LastStep(props: LastStepProps): React.JSX.Element {
-  const { federation, replaces, typed, entry, owner, recovery, place, choice, heirs, enrolment, onOwner, onRecovery } = props;
+  const { federation, replaces, typed, entry, owner, recovery, place, choice, heirs, enrolment, onOwner, onRecovery } =
+    props;
   const { t } = useTranslation('later');
   const { isWill } = recovery;
   const { preview } = enrolment;

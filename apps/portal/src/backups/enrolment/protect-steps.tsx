@@ -226,7 +226,20 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
         ) : null}
         {shown === 'review' && secret !== null ? (
           <LastStep
-            {...{ federation, replaces, secret, typed, entry, owner, recovery, place, choice, heirs, enrolment, onNewKey }}
+            {...{
+              federation,
+              replaces,
+              secret,
+              typed,
+              entry,
+              owner,
+              recovery,
+              place,
+              choice,
+              heirs,
+              enrolment,
+              onNewKey,
+            }}
             isNewMemorable={props.isNewMemorable === true}
             entered={entry.reach}
             notice={typed.slip ? null : <MisspeltNotice others={others} identity={owner.identity} />}

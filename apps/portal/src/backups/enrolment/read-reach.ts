@@ -32,9 +32,19 @@ export function readReach(text: string, { kept, nearby, numbers }: ReachContext)
   const keeps = kept !== '' && text.startsWith(kept) && /^\s*($|[,;/]|\s\S*@)/.test(text.slice(kept.length));
   const words = (keeps ? text.slice(kept.length) : text).split(SEPARATOR).map((part) => part.split(/\s+/));
   const isAddress = (word: string): boolean => /[@＠]/.test(word);
-  const [mail = (keeps ? findMailAddress(kept) : null) ?? '', ...more] = words.flat().filter(isAddress).map(parseMailAddress);
+  const [mail = (keeps ? findMailAddress(kept) : null) ?? '', ...more] = words
+    .flat()
+    .filter(isAddress)
+    .map(parseMailAddress);
   if (mail === null || more.length > 0) return 'mail';
-  const typed = words.map((part) => part.filter((word) => !isAddress(word)).join(' ').trim()).filter(Boolean);
+  const typed = words
+    .map((part) =>
+      part
+        .filter((word) => !isAddress(word))
+        .join(' ')
+        .trim(),
+    )
+    .filter(Boolean);
   if (typed.length === 0) return { contact: keeps ? kept : '', mail };
   if (typed.some((part) => !/\p{Nd}/u.test(part))) return 'mail';
   if (numbers === undefined) return 'loading';

@@ -52,20 +52,24 @@ export function Review(props: ReviewProps): React.JSX.Element {
     readableIdentity({ identity, display: normalizeIdentity(identity, now).display });
   const people = heirs === null ? [] : peopleOf(heirs).map(readable);
   const informed = template === null ? [] : draftOf(template).informed.map(({ name }) => name);
-  const unseen = (['mail', 'contact'] as const).flatMap((key) => (reachText(entered).includes(owner[key]) ? [] : owner[key]));
+  const unseen = (['mail', 'contact'] as const).flatMap((key) =>
+    reachText(entered).includes(owner[key]) ? [] : owner[key],
+  );
   const approval = { needed: size.approvalThreshold, all: size.guardians, wait: span(delaySeconds) };
   const name = (
     <StoredName identity={owner.identity} normalized={normalizeIdentity(owner.identity, now)}>
-      {onChangeName && <Button
-        variant="subtle"
-        size="sm"
-        px="xs"
-        flex="none"
-        aria-label={t('review.changeNameLabel')}
-        onClick={onChangeName}
-      >
-        {t('review.changeName')}
-      </Button>}
+      {onChangeName && (
+        <Button
+          variant="subtle"
+          size="sm"
+          px="xs"
+          flex="none"
+          aria-label={t('review.changeNameLabel')}
+          onClick={onChangeName}
+        >
+          {t('review.changeName')}
+        </Button>
+      )}
     </StoredName>
   );
   const facts: readonly (readonly [string, React.ReactNode] | null)[] = [

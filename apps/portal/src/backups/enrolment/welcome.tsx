@@ -79,11 +79,12 @@ function NamePage({ federation, code, owner, keepOwner, onDone }: NamePageProps)
               <Hint>{t('welcome.slip')}</Hint>
             </section>
           ) : (
-          <IdentityFields
-            whose="own"
-            identity={owner.identity}
-            onChange={(identity) => keepOwner({ ...owner, identity })}
-          />)}
+            <IdentityFields
+              whose="own"
+              identity={owner.identity}
+              onChange={(identity) => keepOwner({ ...owner, identity })}
+            />
+          )}
           {federation === null || overview === undefined ? (
             unready
           ) : (

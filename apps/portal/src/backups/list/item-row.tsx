@@ -37,7 +37,12 @@ interface ItemRowProps {
 }
 
 /** An item's name, with who gets it or what is wrong with it. Opens in place, so that alarms stay on the page. */
-export function ItemRow({ item: { backup, health, state }, isMostUrgent, owner, children }: ItemRowProps): React.JSX.Element {
+export function ItemRow({
+  item: { backup, health, state },
+  isMostUrgent,
+  owner,
+  children,
+}: ItemRowProps): React.JSX.Element {
   const { t } = useTranslation('later');
   const [isOpen, setOpen] = useState<boolean | null>(null);
   if (isMostUrgent && isOpen === null) setOpen(true);

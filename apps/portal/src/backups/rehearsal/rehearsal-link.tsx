@@ -7,7 +7,9 @@ import { rehearsedAtKey } from '../enrolment/enrolled-identity.js';
 import { nextRehearsalAt } from './schedule.js';
 
 export const isRehearsalDue = ({ backupId, committedAt, isWill, lock }: BackupOverview, now: number): boolean =>
-  !isWill && lock !== 'name' && now >= nextRehearsalAt(committedAt, Number(localStorage.getItem(rehearsedAtKey(backupId))) || 0);
+  !isWill &&
+  lock !== 'name' &&
+  now >= nextRehearsalAt(committedAt, Number(localStorage.getItem(rehearsedAtKey(backupId))) || 0);
 
 /** Suggests a backup's rehearsal. */
 export function RehearsalReminder({ backup }: { readonly backup: BackupOverview }): React.JSX.Element {

@@ -12,7 +12,11 @@ const TEMPLATES = ['call', 'lawyer', 'register', 'slow'] as const;
 const MAX_INFORMED = 8;
 
 /** Instructions that only guardians see when heirs claim the backup. */
-export function GuardianNotesCard({ draft, onChange, backupId }: PartProps & { readonly backupId: string }): React.JSX.Element {
+export function GuardianNotesCard({
+  draft,
+  onChange,
+  backupId,
+}: PartProps & { readonly backupId: string }): React.JSX.Element {
   const { t } = useTranslation('later');
   const { instruction, facts, owner } = draft;
   return (

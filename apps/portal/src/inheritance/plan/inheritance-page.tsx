@@ -146,7 +146,9 @@ function Inheritance({ overview, plans }: Plans): React.JSX.Element {
   const { backupId, missing = 0 } = (useLocation().state ?? {}) as Arrival;
   const added = overview.backups.find((backup) => backup.backupId === backupId);
   const current = useOverview().data;
-  const outside = overview.backups.filter(({ heirs, endsAt, doubt }) => heirs === null && endsAt === null && doubt === undefined);
+  const outside = overview.backups.filter(
+    ({ heirs, endsAt, doubt }) => heirs === null && endsAt === null && doubt === undefined,
+  );
   const inUse = overview.federations.filter(({ federationId }) =>
     overview.backups.some((each) => each.federationId === federationId),
   );

@@ -36,7 +36,8 @@ function planKey(item: PlanItem, now: number): string {
 }
 
 /** Whether a backup belongs in a plan: it has an inheritance path, is surely hers, and she has not deleted it. */
-export const isInherited = ({ heirs, endsAt, doubt }: BackupOverview): boolean => heirs !== null && endsAt === null && doubt === undefined;
+export const isInherited = ({ heirs, endsAt, doubt }: BackupOverview): boolean =>
+  heirs !== null && endsAt === null && doubt === undefined;
 
 export type OwnerNames = Pick<BackupOverview, 'identity' | 'newIdentity'>;
 

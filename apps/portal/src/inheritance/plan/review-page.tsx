@@ -47,7 +47,11 @@ export default function ReviewPage(): React.JSX.Element {
           <SectionCard title={t('family.yearly.questions')}>
             <ol className="portal-kit-steps">
               {QUESTIONS.map((question) => (
-                <li key={question}>{t(`family.yearly.${question === 'papers' && backup.heirs?.unlock !== 'phrase' ? 'letter' : question}`)}</li>
+                <li key={question}>
+                  {t(
+                    `family.yearly.${question === 'papers' && backup.heirs?.unlock !== 'phrase' ? 'letter' : question}`,
+                  )}
+                </li>
               ))}
             </ol>
             <Group gap="sm">

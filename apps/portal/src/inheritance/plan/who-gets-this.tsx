@@ -174,7 +174,9 @@ export function WhoGetsThis(props: WhoGetsThisProps): React.JSX.Element {
             onChange={(guardianIndex) => choose([...people, { ...person, guardianIndex }])}
           />
         ))}
-        {withPhrase.length === 0 || isByName ? null : <Text size="sm">{t('who.ownPhrase', { names: namesOf(withPhrase) })}</Text>}
+        {withPhrase.length === 0 || isByName ? null : (
+          <Text size="sm">{t('who.ownPhrase', { names: namesOf(withPhrase) })}</Text>
+        )}
         {heirs === null && own !== null ? <DroppedPeople {...{ plans, backupId, isByName }} /> : null}
       </SectionCard>
       {props.children}
