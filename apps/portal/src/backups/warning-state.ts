@@ -1,5 +1,6 @@
 import type { BackupOverview } from '@wardkeep/client/browser';
 import { type BackupHealth, lacksMailSender } from '@wardkeep/client/internal';
+import { toAsciiDigits } from '@wardkeep/protocol/internal';
 
 /** Whether the owner of a backup will be warned of a claim. `byPhone`: she has a number, and no email can reach her. */
 type WarningState = 'noAddress' | 'byPhone' | 'fromContact' | 'noSender' | 'unconfirmed' | 'unknown' | 'ready';
@@ -8,7 +9,12 @@ type Warned = Pick<BackupOverview, 'mail' | 'contact'>;
 
 /** Whether her contact text has something to dial. Guardians read the text themselves, so it need not be in any one form. */
 export const hasNumber = ({ contact = '' }: Pick<Warned, 'contact'>): boolean =>
-  /(\p{Nd}[ ().-]*){6}/u.test(contact.replace(/[^\s,;]*@\S*/g, ''));
+  /(\d[ ().-]*){6}/.test(
+    toAsciiDigits(contact)
+      .split(/[\s,;]/)
+      .filter((word) => !word.includes('@'))
+      .join(' '),
+  );
 
 /** `health` is from the last check-up, and undefined while there is none. */
 export function warningStateOf(

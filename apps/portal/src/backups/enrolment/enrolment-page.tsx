@@ -17,6 +17,8 @@ import { EarlierVersion } from './earlier-version.js';
 import { settlePendingIdentity } from './enrolled-identity.js';
 import { FinishWhenReachable, useCanGoWithoutSpare } from './unreachable-guardians.js';
 import { fullName } from '../../shell/full-name.js';
+import { Folded } from './folded.js';
+import { NewSlip } from './new-slip.js';
 import { hindranceOf } from './hindrance.js';
 
 interface Arrival {
@@ -109,6 +111,11 @@ export default function EnrolmentPage(): React.JSX.Element {
         <Stack gap="lg">
           <EarlierVersion enrolment={enrolment} />
           <EnrolmentError error={errorCode(error) === 'CHANGE_NOT_CONFIRMED' ? null : error} />
+          {errorCode(error) === 'INVITE_OTHER_NAME' ? (
+            <Folded title={t('slip.have')}>
+              <NewSlip federationIds={[federation.federationId]} onTaken={() => resume()} />
+            </Folded>
+          ) : null}
           <SectionCard title={t('enrolment.state', { count: enrolment.receipts.length, all: size.guardians })}>
             <ul className="portal-rows">
               {federation.guardians.map(({ index, name }) => {

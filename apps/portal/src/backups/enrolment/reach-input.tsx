@@ -5,7 +5,7 @@ import { AS_TYPED } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Reach } from './person.js';
-import { type ReachFault, readReach } from './read-reach.js';
+import { hasDigit, type ReachFault, readReach } from './read-reach.js';
 
 /** An entry under “Phone or email”, and what it says. */
 export interface ReachEntry {
@@ -26,7 +26,7 @@ export function useReachEntry(text: string, kept: string, { guardians }: Federat
   const { data: numbers } = useQuery({
     queryKey: ['phone-numbers'],
     queryFn: () => import('@wardkeep/protocol/internal/phone-number'),
-    enabled: text.split(/[\s,;/]/).some((word) => /\p{Nd}/u.test(word) && !word.includes('@')),
+    enabled: text.split(/[\s,;/]/).some((word) => hasDigit(word) && !word.includes('@')),
     staleTime: Infinity,
     networkMode: 'always',
   });

@@ -1,5 +1,5 @@
 /** Reads an entry under “Phone or email”, which may hold both. */
-import { findMailAddress, parseMailAddress } from '@wardkeep/protocol/internal';
+import { findMailAddress, parseMailAddress, toAsciiDigits } from '@wardkeep/protocol/internal';
 import type * as PhoneNumbers from '@wardkeep/protocol/internal/phone-number';
 import type { Reach } from './person.js';
 
@@ -18,6 +18,8 @@ interface ReachContext {
   readonly numbers: typeof PhoneNumbers | undefined;
 }
 
+export const hasDigit = (text: string): boolean => /\d/.test(toAsciiDigits(text));
+
 export const reachText = ({ contact, mail }: Reach): string =>
   [contact, contact.includes(mail) ? '' : mail].filter((part) => part !== '').join(', ');
 
@@ -29,7 +31,7 @@ function findCountry(nearby: ReachContext['nearby'], numbers: typeof PhoneNumber
 }
 
 export function readReach(text: string, { kept, nearby, numbers }: ReachContext): Reach | ReachFault {
-  const keeps = kept !== '' && text.startsWith(kept) && /^\s*($|[,;/]|\s\S*@)/.test(text.slice(kept.length));
+  const keeps = kept !== '' && text.startsWith(kept) && /^\s*($|[,;/])/.test(text.slice(kept.length));
   const words = (keeps ? text.slice(kept.length) : text).split(SEPARATOR).map((part) => part.split(/\s+/));
   const isAddress = (word: string): boolean => /[@＠]/.test(word);
   const [mail = (keeps ? findMailAddress(kept) : null) ?? '', ...more] = words
@@ -46,7 +48,7 @@ export function readReach(text: string, { kept, nearby, numbers }: ReachContext)
     )
     .filter(Boolean);
   if (typed.length === 0) return { contact: keeps ? kept : '', mail };
-  if (typed.some((part) => !/\p{Nd}/u.test(part))) return 'mail';
+  if (typed.some((part) => !hasDigit(part))) return 'mail';
   if (numbers === undefined) return 'loading';
   const country = findCountry(nearby, numbers);
   const read = typed.map((part) => numbers.parsePhoneNumber(part, country));
