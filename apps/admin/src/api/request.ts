@@ -42,6 +42,8 @@ export class ApiError extends Error {
     readonly status: number,
     detail: string,
     readonly retryAfter: number | null = null,
+    /** The problem's further members, which depend on its code. */
+    readonly members: Readonly<Record<string, unknown>> = {},
   ) {
     super(detail);
     this.name = 'ApiError';
@@ -72,8 +74,8 @@ export interface UntypedRequest extends PathValues, CallOptions {
 async function problemOf(response: Response): Promise<ApiError> {
   const parsed = problemSchema.safeParse(await response.json().catch(() => null));
   if (!parsed.success) return new ApiError('UNREACHABLE', response.status, response.statusText);
-  const { code, detail, retryAfter } = parsed.data;
-  return new ApiError(code, response.status, detail ?? '', retryAfter ?? null);
+  const { code, detail, retryAfter, ...members } = parsed.data;
+  return new ApiError(code, response.status, detail ?? '', retryAfter ?? null, members);
 }
 
 async function sendUntyped(route: AdminRoute, options: UntypedRequest = {}): Promise<Response> {

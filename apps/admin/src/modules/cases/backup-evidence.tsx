@@ -3,6 +3,7 @@ import type { CaseBackup, CaseView } from '@wardkeep/operator';
 import { Icon, useFormat } from '@wardkeep/ui';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import { isByName } from './by-name/grounds-draft.js';
 import { currentVersions, noBackupMessage } from './case-state.js';
 import { WillsEvidence } from './case-wills.js';
 import { EnrolmentDates } from './enrolment-dates.js';
@@ -109,15 +110,23 @@ export function AskTheOwner({ caseView }: { readonly caseView: CaseView }): Reac
 }
 
 /** What a signature would help to open, as far as this guardian may know it yet. */
-export function AtStake({ caseView }: { readonly caseView: CaseView }): React.JSX.Element {
+export function AtStake({
+  caseView,
+  hidesContact = false,
+}: {
+  readonly caseView: CaseView;
+  /** Set while the claimant may still state the owner's number or address as a ground. */
+  readonly hidesContact?: boolean;
+}): React.JSX.Element {
   const { t } = useTranslation();
   if (!caseView.holdsBackup) return <Text>{t(noBackupMessage(caseView))}</Text>;
   return (
     <>
-      <AskTheOwner caseView={caseView} />
+      {hidesContact || caseView.backups.some(isByName) ? <Text fw={600}>{t('byName.silent')}</Text> : null}
+      {hidesContact ? null : <AskTheOwner caseView={caseView} />}
       {currentVersions(caseView).map((backup, at) => (
         <Fieldset key={backup.backupId} legend={t('steps.backup', { number: at + 1 })}>
-          <BackupEvidence backup={backup} />
+          <BackupEvidence backup={hidesContact ? { ...backup, contact: null } : backup} />
         </Fieldset>
       ))}
       <WillsEvidence wills={caseView.wills ?? []} />

@@ -4,6 +4,7 @@ import { Hint, Icon, SectionCard, useFormat, useNow } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Fact } from '../../shell/facts.js';
 import { BlockedNotice } from './blocked-notice.js';
+import { shortIdOf } from './by-name/short-ids.js';
 import { hasReleaseDate, isGuessed, isInReach, isUnderWay, noBackupMessage } from './case-state.js';
 import { EnrolmentDates } from './enrolment-dates.js';
 import { DisputeNotice } from './overrides/dispute-notice.js';
@@ -72,7 +73,7 @@ function BackupRow({ caseView, backup }: Props): React.JSX.Element {
       <Stack gap="sm">
         <Group justify="space-between" gap="xs">
           <Text fw={650}>
-            {t('backup.version', { id: backup.backupId.slice(0, 8), version: backup.backupVersion })}
+            {t('backup.version', { id: shortIdOf(caseView.backups, backup.backupId), version: backup.backupVersion })}
           </Text>
           <Group gap={6}>
             {backup.isSuperseded ? <Badge color="gray">{t(`backup.unclaimable.${why}`)}</Badge> : null}

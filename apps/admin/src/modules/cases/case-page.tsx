@@ -6,10 +6,12 @@ import { useNavigate, useParams, useSearchParams } from 'react-router';
 import { useCase, useFederation, useMe } from '../../api/queries.js';
 import { Loading } from '../../shell/loading.js';
 import { hasLeft } from '../federation/find-self.js';
+import { ShownBackups } from './by-name/short-ids.js';
 import { type CaseScreen, isQuestion, keyScreen, keysOf, openFlows, taskFlows } from './case-screens.js';
 import { isUnderWay } from './case-state.js';
 import { CaseDetails, CaseOverview, InboxLink } from './case-views.js';
 import { AdmitFlow } from './flows/admit-flow.js';
+import { BackupMatchFlow } from './flows/backup-match-flow.js';
 import { ConfirmDeathFlow, ConfirmNameFlow, CorrectDateFlow } from './flows/confirm-flows.js';
 import { MatchFlow } from './flows/match-flow.js';
 import { ObjectionFlow, PauseFlow } from './flows/objection-flows.js';
@@ -25,13 +27,14 @@ import { ItemPages } from './item-pages.js';
 import { OpenScreens } from './screen-link.js';
 import { useFreshAt } from './use-fresh-at.js';
 
-const FLOWS: Readonly<Partial<Record<CaseScreen, typeof VoteFlow>>> = {
+const FLOWS: Readonly<Partial<Record<CaseScreen, typeof BackupMatchFlow>>> = {
   admit: AdmitFlow,
   vote: VoteFlow,
   reject: RejectFlow,
   pause: PauseFlow,
   objection: ObjectionFlow,
   match: MatchFlow,
+  'match-backup': BackupMatchFlow,
   'confirm-name': ConfirmNameFlow,
   'confirm-death': ConfirmDeathFlow,
   'correct-date': CorrectDateFlow,
@@ -130,13 +133,15 @@ export default function CasePage(): React.JSX.Element {
       {caseView.pages === undefined ? null : (
         <ItemPages page={page} pages={caseView.pages} onTurn={(to) => setTurned({ claimId, page: to })} />
       )}
-      <CaseScreens
-        key={[caseView.claimId, page, signatures].join()}
-        caseView={caseView}
-        self={federation.data?.self ?? null}
-        mayAct={me.data?.role !== 'viewer' && !hasLeft(federation.data?.config)}
-        onSigned={onSigned}
-      />
+      <ShownBackups value={caseView.backups}>
+        <CaseScreens
+          key={[caseView.claimId, page, signatures].join()}
+          caseView={caseView}
+          self={federation.data?.self ?? null}
+          mayAct={me.data?.role !== 'viewer' && !hasLeft(federation.data?.config)}
+          onSigned={onSigned}
+        />
+      </ShownBackups>
     </div>
   );
 }

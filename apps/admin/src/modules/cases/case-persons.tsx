@@ -5,6 +5,7 @@ import { CopyText, Icon, PublicWords, readableBirthDate, SectionCard, useFormat 
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Fact } from '../../shell/facts.js';
+import { isAllByName } from './by-name/grounds-draft.js';
 import { referenceOf } from './appointment.js';
 import { readableName } from './readable-name.js';
 
@@ -65,7 +66,7 @@ function Words({ caseView }: Props): React.JSX.Element {
     <SectionCard title={t('case.words')} text={t('case.wordsText')}>
       <PublicWords kind="verification" words={caseView.words} label={t('case.words')} />
       <Text size="sm" fw={600}>
-        {t('case.neverAsk')}
+        {t(isAllByName(caseView) ? 'byName.neverAsk' : 'case.neverAsk')}
       </Text>
     </SectionCard>
   );

@@ -1,5 +1,6 @@
 import type { CaseKey, TaskView, CaseView } from '@wardkeep/operator';
 import { LIMITS } from '@wardkeep/protocol/internal';
+import { awaitingMatch } from './by-name/grounds-draft.js';
 import { backupsWithTask, isInReach, isUnderWay } from './case-state.js';
 
 /** A screen of one case, as the `show` parameter of its address names it. A flow about one item ends with that item's id. */
@@ -14,6 +15,7 @@ export type CaseScreen =
   | 'pause'
   | 'objection'
   | 'match'
+  | 'match-backup'
   | 'confirm-name'
   | 'confirm-death'
   | 'correct-date'
@@ -41,6 +43,7 @@ function approverFlows(caseView: CaseView, self: number | null): CaseScreen[] {
     deathStatedBy(self, caseView)?.check === 'copy' && laterChecks.every(({ guardian }) => guardian !== self);
   return [
     ...when(mayMatch && caseView.backups.length > 0, 'match'),
+    ...when(awaitingMatch(caseView).length > 0, 'match-backup'),
     ...when(omitsName, 'confirm-name'),
     ...when(sawOnlyCopy, 'confirm-death'),
     ...when(deathStatedBy(self, caseView) !== null, 'correct-date'),

@@ -14,6 +14,7 @@ type Signed = Extract<CaseStep, { readonly kind: 'signed' }>;
 function SignedStep(props: {
   readonly step: Signed;
   readonly verdict: SignatureVerdict | undefined;
+  readonly isWithheld: boolean;
 }): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
@@ -35,14 +36,20 @@ function SignedStep(props: {
         {entry.guardian === null ? t('timeline.notGuardian') : t('timeline.guardian', { number: entry.guardian })} ·{' '}
         {entry.logIndex === null ? t('timeline.notLogged') : t('timeline.logged', { number: entry.logIndex })}
       </Hint>
-      <Button variant="subtle" size="compact-sm" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-        {t(isOpen ? 'timeline.hide' : 'timeline.show')}
-      </Button>
-      <Collapse expanded={isOpen}>
-        <pre className="admin-statement" tabIndex={0} aria-label={t('timeline.statement')}>
-          {entry.statement}
-        </pre>
-      </Collapse>
+      {props.isWithheld ? (
+        <Hint>{t('byName.withheld')}</Hint>
+      ) : (
+        <>
+          <Button variant="subtle" size="compact-sm" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+            {t(isOpen ? 'timeline.hide' : 'timeline.show')}
+          </Button>
+          <Collapse expanded={isOpen}>
+            <pre className="admin-statement" tabIndex={0} aria-label={t('timeline.statement')}>
+              {entry.statement}
+            </pre>
+          </Collapse>
+        </>
+      )}
     </li>
   );
 }
@@ -56,12 +63,18 @@ export function CaseTimeline({ caseView }: { readonly caseView: CaseView }): Rea
     [caseView],
   );
   const verdicts = useVerdicts(statements);
+  const unmatched = caseView.backups.filter(({ byName }) => byName?.isMatched === false);
   return (
     <SectionCard title={t('timeline.title')} text={t('timeline.text')}>
       <ol className="admin-timeline">
         {caseSteps(caseView).map((step) =>
           step.kind === 'signed' ? (
-            <SignedStep key={step.entry.id} step={step} verdict={verdicts.get(step.entry.id)} />
+            <SignedStep
+              key={step.entry.id}
+              step={step}
+              verdict={verdicts.get(step.entry.id)}
+              isWithheld={unmatched.some(({ backupId }) => step.entry.statement.includes(backupId))}
+            />
           ) : (
             <li key={step.kind}>
               <Text fw={600}>{t(`timeline.${step.kind}`)}</Text>

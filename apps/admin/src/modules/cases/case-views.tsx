@@ -6,6 +6,7 @@ import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { PrintButton } from '../../shell/print-button.js';
 import { OwnerCalls } from './owner-calls.js';
+import { BackupMatches } from './by-name/match-status.js';
 import { CaseAppointment } from './case-appointment.js';
 import { CaseBackups } from './case-backups.js';
 import { CaseDesk } from './case-desk.js';
@@ -74,6 +75,7 @@ export function CaseOverview({ caseView, mayAct }: Props): React.JSX.Element {
         <CaseWarnings caseView={caseView} />
         <CasePauses caseView={caseView} />
         <KeyQuestions caseView={caseView} />
+        <BackupMatches caseView={caseView} />
         <CaseOverrides caseView={caseView} />
         <Fold label={t('screens.more')} isOpen={caseView.ownDecision === null}>
           <ScreenLink to="backups" label={t('backup.title')} />
@@ -90,8 +92,8 @@ export function CaseOverview({ caseView, mayAct }: Props): React.JSX.Element {
   );
 }
 
-const PRINTED = ['persons', 'status', 'steps', 'rivals', 'votes', 'timeline'];
-const EXCERPTS = { backups: ['overrides', 'wills', 'backups', 'formerKeys'], hold: ['hold', 'bounce'] };
+const PRINTED = ['persons', 'status', 'steps', 'rivals', 'votes', 'matches', 'timeline'];
+const EXCERPTS = { backups: ['matches', 'overrides', 'wills', 'backups', 'formerKeys'], hold: ['hold', 'bounce'] };
 
 /** Everything that the node knows about a case, or an excerpt. */
 export function CaseDetails({
@@ -126,6 +128,7 @@ export function CaseDetails({
     desk: <CaseDesk caseView={caseView} mayChange={mayContinue} />,
     appointment: mayContinue && <CaseAppointment caseView={caseView} />,
     votes: <CaseVotes caseView={caseView} />,
+    matches: <BackupMatches caseView={caseView} />,
     overrides: <CaseOverrides caseView={caseView} />,
     wills: <CaseWills caseView={caseView} />,
     backups: (caseView.backups.length > 0 || caseView.wills === undefined) && <CaseBackups caseView={caseView} />,

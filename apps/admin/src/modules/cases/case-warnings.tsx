@@ -8,6 +8,7 @@ import { OtherOverrides } from './overrides/case-overrides.js';
 import { DisputeNotice, findDisputeLifted } from './overrides/dispute-notice.js';
 import { VerdictBadge } from './verdict-badge.js';
 import { VoteReasonText } from './vote-reason.js';
+import { SimilarMembers } from './by-name/similar-members.js';
 import { ContestedClaims } from './contested-claims.js';
 import { Contradictions } from './contradictions.js';
 
@@ -94,6 +95,7 @@ export function CaseWarnings({ caseView }: { readonly caseView: CaseView }): Rea
           {t(vetoMessageOf(caseView), { time: format.time(vetoedAt) })}
         </Alert>
       ) : null}
+      <SimilarMembers caseView={caseView} />
       <ContestedClaims claims={contestedClaims} />
       <OtherOverrides caseView={caseView} />
       {caseView.equivocations.map((found) => (

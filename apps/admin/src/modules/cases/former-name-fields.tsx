@@ -9,6 +9,9 @@ export interface FormerNameDraft {
   readonly proof: string;
 }
 
+/** The choice of proof for a name that only the grounds of a match tie to the claimant. */
+export const ON_GROUNDS = 'grounds';
+
 export const isFormerNameTyped = (draft: FormerNameDraft | null): boolean =>
   draft === null || (isIdentityTyped(draft.identity) && draft.proof !== '');
 
@@ -19,12 +22,13 @@ export const formerNameOf = (draft: FormerNameDraft | null) =>
 export function NameProofField(props: {
   readonly value: string;
   readonly onChange: (proof: string) => void;
+  readonly offersGrounds: boolean;
 }): React.JSX.Element {
   const { t } = useTranslation();
   return (
     <Radio.Group label={t('formerName.proof')} value={props.value} onChange={props.onChange}>
       <Stack gap="xs" mt="xs">
-        {NAME_PROOFS.map((proof) => (
+        {[...NAME_PROOFS, ...(props.offersGrounds ? [ON_GROUNDS] : [])].map((proof) => (
           <Radio key={proof} value={proof} label={t(`formerName.proofs.${proof}`)} />
         ))}
       </Stack>
@@ -37,10 +41,12 @@ interface Props {
   /** Null unless the claimant's name has changed. */
   readonly value: FormerNameDraft | null;
   readonly onChange: (value: FormerNameDraft | null) => void;
+  /** Whether the request can carry the grounds of a match. */
+  readonly offersGrounds?: boolean;
 }
 
 /** Asks for the name that a claimant had before, and the document that proves the change. */
-export function FormerNameFields({ present, value, onChange }: Props): React.JSX.Element {
+export function FormerNameFields({ present, value, onChange, offersGrounds = false }: Props): React.JSX.Element {
   const { t } = useTranslation();
   const toggled = value === null ? { identity: { ...present, surname: '' }, proof: '' } : null;
   return (
@@ -60,9 +66,13 @@ export function FormerNameFields({ present, value, onChange }: Props): React.JSX
           }
         >
           <Stack>
-            <Hint>{t('formerName.text')}</Hint>
+            <Hint>{t(offersGrounds ? 'formerName.textOrGrounds' : 'formerName.text')}</Hint>
             <IdentityFields value={value.identity} onChange={(identity) => onChange({ ...value, identity })} />
-            <NameProofField value={value.proof} onChange={(proof) => onChange({ ...value, proof })} />
+            <NameProofField
+              offersGrounds={offersGrounds}
+              value={value.proof}
+              onChange={(proof) => onChange({ ...value, proof })}
+            />
           </Stack>
         </Fieldset>
       )}

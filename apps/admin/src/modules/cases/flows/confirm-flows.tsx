@@ -6,11 +6,20 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useFederation } from '../../../api/queries.js';
 import { AtStake } from '../backup-evidence.js';
+import {
+  hasGround,
+  matchRequestOf,
+  NO_GROUNDS,
+  partsOfGrounds,
+  strongestGround,
+  UNSEEN_OFFER,
+} from '../by-name/grounds-draft.js';
+import { GroundsFields } from '../by-name/grounds-fields.js';
 import { Uploads } from '../case-evidence.js';
 import { deathStatedBy } from '../case-screens.js';
 import { noonOf } from '../case-state.js';
 import { Fold } from '../fold.js';
-import { NameProofField } from '../former-name-fields.js';
+import { NameProofField, ON_GROUNDS } from '../former-name-fields.js';
 import { EMPTY_IDENTITY, IdentityFields, identityOf, isIdentityTyped } from '../identity-fields.js';
 import { Checklist } from '../inheritance/checklist.js';
 import { NamesPanel } from '../inheritance/names-panel.js';
@@ -22,10 +31,13 @@ export function ConfirmNameFlow({ caseView }: { readonly caseView: CaseView }): 
   const { t } = useTranslation();
   const [identity, setIdentity] = useState(EMPTY_IDENTITY);
   const [proof, setProof] = useState('');
+  const [grounds, setGrounds] = useState(NO_GROUNDS);
+  const isOnGrounds = proof === ON_GROUNDS;
+  const proven = isOnGrounds ? { proof: strongestGround(grounds), match: matchRequestOf(grounds) } : { proof };
   const spellings = useDeceasedSpellings(caseView, [identityOf(identity)]);
   const others = spellings.names
     .slice(0, -1)
-    .map((name) => ({ claimId: caseView.claimId, body: { identity: name, proof } }));
+    .map((name) => ({ claimId: caseView.claimId, body: { identity: name, ...proven } }));
   const signing = useSigning('confirmName', caseView, t('names.done'), others);
   const review: Step = {
     title: t('screens.confirm-name'),
@@ -42,12 +54,26 @@ export function ConfirmNameFlow({ caseView }: { readonly caseView: CaseView }): 
       <Text>{t('names.form')}</Text>
       <IdentityFields value={identity} onChange={setIdentity} />
       {spellings.fields}
-      <NameProofField value={proof} onChange={setProof} />
+      <NameProofField value={proof} onChange={setProof} offersGrounds />
+      {isOnGrounds ? (
+        <GroundsFields
+          caseView={caseView}
+          offer={UNSEEN_OFFER}
+          value={grounds}
+          onChange={setGrounds}
+          error={signing.error}
+        />
+      ) : null}
       <Signature
         signing={signing}
         label={t('names.submit')}
-        body={{ identity: spellings.names.at(-1), proof }}
-        parts={{ person: isIdentityTyped(identity), spelling: spellings.names.length > 0, nameProof: proof !== '' }}
+        body={{ identity: spellings.names.at(-1), ...proven }}
+        parts={{
+          person: isIdentityTyped(identity),
+          spelling: spellings.names.length > 0,
+          nameProof: proof !== '',
+          ...(isOnGrounds && { ground: hasGround(grounds), ...partsOfGrounds(grounds, false) }),
+        }}
       />
     </>
   );

@@ -32,11 +32,12 @@ function WhoIsWho(props: {
   const { t } = useTranslation();
   const {
     caseView,
-    backup: { heirs },
+    backup: { heirs, byName },
     draft,
     onChange,
   } = props;
-  if (heirs.named.length === 0 && heirs.namesNobody !== true) return <Text>{t('match.anyHeir')}</Text>;
+  if (heirs.named.length === 0 && heirs.namesNobody !== true)
+    return <Text>{t(byName === undefined ? 'match.anyHeir' : 'byName.anyHeir')}</Text>;
   const people = heirs.named.map(({ digest, identity }, at) => ({
     value: digest,
     label: readableName(identity) ?? t('match.namedUnknown', { number: at + 1 }),
@@ -49,7 +50,7 @@ function WhoIsWho(props: {
 
   return (
     <>
-      {people.length === 0 ? <Text>{t('match.noHeir')}</Text> : null}
+      {people.length === 0 ? <Text>{t(byName === undefined ? 'match.noHeir' : 'byName.noHeir')}</Text> : null}
       {personsOf(caseView).map(({ id, identity }) => (
         <NativeSelect
           key={id}
@@ -123,7 +124,10 @@ export function MatchFlow({ caseView }: { readonly caseView: CaseView }): React.
   const body = matchOf(caseView, whole);
   const found = backupsToMatch(caseView).map((backup, at) => ({
     backup,
-    legend: t('match.backup', { number: at + 1, id: backup.backupId.slice(0, 8) }),
+    legend:
+      backup.byName === undefined
+        ? t('match.backup', { number: at + 1, id: backup.backupId.slice(0, 8) })
+        : t('steps.backup', { number: at + 1 }),
     draft: whole.backups[backup.backupId] ?? { isTicked: false, persons: {} },
     onChange: (draft: BackupDraft) => setEdited({ ...edited, [backup.backupId]: draft }),
   }));

@@ -5,6 +5,7 @@ import { PublicWords } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Fact } from '../../../shell/facts.js';
+import { isAllByName } from '../by-name/grounds-draft.js';
 import { DocumentFields, documentsOf, EMPTY_CHECK, MethodField } from '../check-fields.js';
 import {
   type FormerBirthDateDraft,
@@ -34,14 +35,14 @@ export function ClaimantCard({ caseView }: { readonly caseView: CaseView }): Rea
       )}
       <PublicWords kind="verification" words={caseView.words} label={t('case.words')} />
       <Text size="sm" fw={600}>
-        {t('case.neverAsk')}
+        {t(isAllByName(caseView) ? 'byName.neverAsk' : 'case.neverAsk')}
       </Text>
     </Stack>
   );
 }
 
 /** The fields that record a meeting with the claimant, and their part of a request. */
-export function useMeeting(caseView: CaseView) {
+export function useMeeting(caseView: CaseView, { offersGrounds = false } = {}) {
   const { t } = useTranslation();
   const [identity, setIdentity] = useState(EMPTY_IDENTITY);
   const [former, setFormer] = useState<FormerNameDraft | null>(null);
@@ -76,7 +77,7 @@ export function useMeeting(caseView: CaseView) {
               {t(isKnown ? 'vote.knownText' : 'vote.identityText')}
             </Text>
             <IdentityFields value={identity} onChange={setIdentity} />
-            <FormerNameFields present={identity} value={former} onChange={setFormer} />
+            <FormerNameFields present={identity} value={former} onChange={setFormer} offersGrounds={offersGrounds} />
             <FormerBirthDateFields value={formerBirthDate} onChange={setFormerBirthDate} />
           </div>
           {spelling.field}

@@ -4,6 +4,7 @@ import { isBeyondOverride, isReached, LIMITS } from '@wardkeep/protocol/internal
 import { ErrorNotice, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { shortIdOf } from '../by-name/short-ids.js';
 import { KeyStatus } from '../overrides/case-overrides.js';
 import { type KeyScope, useDateQuestion, useKeyHistory } from '../overrides/date-question.js';
 import { ActList, DateDoubts, DateEffects, HeirsPreview } from '../overrides/key-acts.js';
@@ -39,7 +40,7 @@ function OverrideEffect({
       </Text>
       {others.map((id) => (
         <Text key={id} fw={600}>
-          {t('override.also', { id: id.slice(0, 8) })}
+          {t('override.also', { id: shortIdOf(caseView.backups, id) })}
         </Text>
       ))}
       {history?.hasOtherNames === true ? <Alert color="yellow">{t('override.otherNames')}</Alert> : null}

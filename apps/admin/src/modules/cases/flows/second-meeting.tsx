@@ -2,6 +2,7 @@ import { Fieldset } from '@mantine/core';
 import type { CaseView } from '@wardkeep/operator';
 import { useTranslation } from 'react-i18next';
 import { AskTheOwner, BackupEvidence, ownerActsOn } from '../backup-evidence.js';
+import { shortIdOf } from '../by-name/short-ids.js';
 import { currentVersions } from '../case-state.js';
 import { WillsEvidence } from '../case-wills.js';
 import { ClaimantCard, useMeeting } from './meeting.js';
@@ -32,7 +33,10 @@ export function useSecondMeeting(
         {backups.map((backup) => (
           <Fieldset
             key={backup.manifestId}
-            legend={t('backup.version', { id: backup.backupId.slice(0, 8), version: backup.backupVersion })}
+            legend={t('backup.version', {
+              id: shortIdOf(caseView.backups, backup.backupId),
+              version: backup.backupVersion,
+            })}
           >
             <BackupEvidence backup={backup} />
           </Fieldset>

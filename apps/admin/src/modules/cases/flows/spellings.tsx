@@ -7,7 +7,10 @@ import { useState, type ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useCase } from '../../../api/queries.js';
 import { AtStake } from '../backup-evidence.js';
+import { type GroundsDraft, groundsOffer, hasGround, NO_GROUNDS, partsOfGrounds } from '../by-name/grounds-draft.js';
+import { GroundsFields } from '../by-name/grounds-fields.js';
 import { CaseWarnings } from '../case-warnings.js';
+import { isNameOnGrounds, type Meeting, withGrounds } from './matching.js';
 
 const nameOf = ({ givenNames, surname }: IdentityInput): string => `${givenNames} ${surname}`.trim();
 
@@ -68,18 +71,68 @@ function AfterWarnings(props: { readonly claimId: string; readonly children: Rea
   );
 }
 
+/** The backup may be under another spelling than the one whose case the guardian has opened. */
+function SpellingGrounds(props: {
+  readonly claimId: string;
+  readonly identity: IdentityInput;
+  readonly provesName: boolean;
+  readonly error: Error | null;
+  readonly value: GroundsDraft;
+  readonly onChange: (value: GroundsDraft) => void;
+}): React.JSX.Element | null {
+  const { t } = useTranslation();
+  const { data, error } = useCase(props.claimId);
+  if (data === undefined) return <ErrorNotice error={error} />;
+  const offer = groundsOffer(data, props.provesName);
+  if (offer === null) return null;
+  return (
+    <>
+      <Text fw={600}>
+        <span>{t('spellings.backup')}</span> <bdi translate="no">{nameOf(props.identity)}</bdi>
+      </Text>
+      <GroundsFields
+        caseView={data}
+        offer={{ ...offer, asksLoss: true }}
+        error={props.error}
+        value={props.value}
+        onChange={props.onChange}
+      />
+    </>
+  );
+}
+
 /** Offers to approve other recoveries in this meeting. Anyone can open one, so the claimant must read the words of each. */
-export function useSharedMeeting<Met extends TypedMeeting>({ otherSpellings }: CaseView, typed: Met) {
+export function useSharedMeeting<Met extends TypedMeeting & Meeting>({ otherSpellings }: CaseView, typed: Met) {
   const { t } = useTranslation();
   const { isTicked, tick } = useTicks();
   const now = useNow();
+  const [drafts, setDrafts] = useState<Readonly<Record<string, GroundsDraft>>>({});
+  const ticked = otherSpellings
+    .filter(({ claimId }) => isTicked(claimId))
+    .map((each) => ({ ...each, draft: drafts[each.claimId] ?? NO_GROUNDS }));
+  const provesName = isNameOnGrounds(typed);
+  const parts = ticked.flatMap(({ draft }) =>
+    Object.entries({ ground: !provesName || hasGround(draft), ...partsOfGrounds(draft, true) }),
+  );
   return {
-    approvals: otherSpellings
-      .filter(({ claimId }) => isTicked(claimId))
-      .map(({ claimId, identity }) => ({
-        claimId,
-        body: { decision: 'approve', ...inClaimedSpelling(typed, identity, now) },
-      })),
+    approvals: ticked.map(({ claimId, identity, draft }) => ({
+      claimId,
+      body: { decision: 'approve', ...withGrounds(inClaimedSpelling(typed, identity, now), draft) },
+    })),
+    /** The parts that the other claims' matches lack. */
+    missing: Object.fromEntries(parts.filter(([, isThere]) => !isThere)),
+    grounds: (error: Error | null) =>
+      ticked.map(({ claimId, identity, draft }) => (
+        <SpellingGrounds
+          key={claimId}
+          claimId={claimId}
+          identity={identity}
+          provesName={provesName}
+          error={error}
+          value={draft}
+          onChange={(changed) => setDrafts({ ...drafts, [claimId]: changed })}
+        />
+      )),
     fields: otherSpellings.map(({ claimId, identity, words }) => (
       <Stack key={claimId} gap="xs" className="ward-card">
         <Text fw={600}>{t('spellings.words')}</Text>

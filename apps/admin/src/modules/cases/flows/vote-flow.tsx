@@ -9,6 +9,7 @@ import { noonOf } from '../case-state.js';
 import { Fold } from '../fold.js';
 import { Checklist } from '../inheritance/checklist.js';
 import { DeathFields, deathOf, emptyDeath } from '../inheritance/death-fields.js';
+import { useMatching } from './matching.js';
 import { ClaimantCard, useMeeting } from './meeting.js';
 import { Signature, type Step, Steps, useSigning } from './steps.js';
 import { useDeceasedSpellings, useSharedMeeting } from './spellings.js';
@@ -31,15 +32,20 @@ function DateOfDeath({ caseView, date }: { readonly caseView: CaseView; readonly
 
 export function VoteFlow({ caseView }: { readonly caseView: CaseView }): React.JSX.Element {
   const { t } = useTranslation();
-  const { method, papers, typed, body: met } = useMeeting(caseView);
+  const { method, papers, typed, body: met } = useMeeting(caseView, { offersGrounds: caseView.heirs === null });
   const shared = useSharedMeeting(caseView, typed);
+  const matching = useMatching(caseView, met);
   const claimedNames = countNamesToType(caseView, caseView.openedAt);
   const [death, setDeath] = useState(emptyDeath(claimedNames));
   const [ticked, setTicked] = useState<Readonly<Record<string, boolean>>>({});
   const signing = useSigning('vote', caseView, t('vote.sent'), shared.approvals);
   const deceased = useDeceasedSpellings(caseView, death.names.map(identityOf));
   const proof = deathOf(death);
-  const body = { decision: 'approve', ...met, ...(proof !== null && { death: { ...proof, names: deceased.names } }) };
+  const body = {
+    decision: 'approve',
+    ...matching.body,
+    ...(proof !== null && { death: { ...proof, names: deceased.names } }),
+  };
   const tick = (name: string): ReactNode => (
     <Checkbox
       key={name}
@@ -101,8 +107,15 @@ export function VoteFlow({ caseView }: { readonly caseView: CaseView }): React.J
     content: (
       <>
         {proof === null ? null : <DateOfDeath caseView={caseView} date={proof.date} />}
-        <AtStake caseView={caseView} />
-        <Signature signing={signing} label={t('vote.approveNow')} body={body} />
+        <AtStake caseView={caseView} hidesContact={matching.provesName} />
+        {matching.fields(signing.error)}
+        {shared.grounds(signing.error)}
+        <Signature
+          signing={signing}
+          label={matching.label}
+          body={body}
+          parts={{ ...matching.parts, ...shared.missing }}
+        />
       </>
     ),
   };

@@ -4,6 +4,7 @@ import { ConfirmByHold, ErrorNotice, Hint, SectionCard, useFormat } from '@wardk
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useAction } from '../../../api/use-action.js';
+import { shortIdOf } from '../by-name/short-ids.js';
 
 interface Props {
   readonly caseView: CaseView;
@@ -48,11 +49,12 @@ function Warning({ caseView, backup, mayDecide }: Props & { readonly backup: Cas
   const { backupId, heirs } = backup;
   const { notifiedAt = null, bouncedAt = null } = heirs ?? {};
   const isReleased = caseView.backups.some((each) => each.backupId === backupId && each.status === 'released');
-  const mayRecord = mayDecide && !isReleased;
+  // The form shows the start of the id, and an unmatched backup has no wait to double.
+  const mayRecord = mayDecide && !isReleased && backup.byName?.isMatched !== false;
   return (
     <li className="admin-row">
       <Stack gap="xs">
-        <Text fw={650}>{t('bounce.backup', { id: backupId.slice(0, 8) })}</Text>
+        <Text fw={650}>{t('bounce.backup', { id: shortIdOf(caseView.backups, backupId) })}</Text>
         {bouncedAt === null ? (
           <Text size="sm">
             {notifiedAt === null ? t('bounce.notSent') : t('bounce.accepted', { time: format.time(notifiedAt) })}

@@ -14,7 +14,14 @@ export function MatchPanel({ caseView }: { readonly caseView: CaseView }): React
   return (
     <SectionCard title={t('match.title')} text={t('match.text')}>
       {found.map((backup, at) => (
-        <Fieldset key={backup.backupId} legend={t('match.backup', { number: at + 1, id: backup.backupId.slice(0, 8) })}>
+        <Fieldset
+          key={backup.backupId}
+          legend={
+            backup.byName === undefined
+              ? t('match.backup', { number: at + 1, id: backup.backupId.slice(0, 8) })
+              : t('steps.backup', { number: at + 1 })
+          }
+        >
           <BackupEvidence backup={backup} />
         </Fieldset>
       ))}

@@ -3,6 +3,7 @@ import type { CaseKey, CaseView } from '@wardkeep/operator';
 import { Icon, SectionCard, useFormat, useNow } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
+import { shortIdOf } from '../by-name/short-ids.js';
 import { keyScreen } from '../case-screens.js';
 import { ScreenLink } from '../screen-link.js';
 
@@ -10,7 +11,8 @@ interface Props {
   readonly caseView: CaseView;
 }
 
-const shortIds = (ids: readonly string[]): string => ids.map((id) => id.slice(0, 8)).join(', ');
+const shortIds = ({ backups }: CaseView, ids: readonly string[]): string =>
+  ids.map((id) => shortIdOf(backups, id)).join(', ');
 
 /** Where the override of one key stands, and the date of each guardian. */
 export function KeyStatus({ overridden }: { readonly overridden: CaseKey }): React.JSX.Element {
@@ -53,7 +55,7 @@ export function CaseOverrides({ caseView }: Props): React.JSX.Element | null {
     <SectionCard title={t('override.title')}>
       {caseView.overriddenKeys.map((each) => (
         <Stack key={keyScreen(each)} gap="sm">
-          <Text size="sm">{t('override.covers', { ids: shortIds(each.backupIds) })}</Text>
+          <Text size="sm">{t('override.covers', { ids: shortIds(caseView, each.backupIds) })}</Text>
           <KeyStatus overridden={each} />
           <Group gap="sm">
             <ScreenLink to={keyScreen(each)} label={t('override.redate')} />
@@ -87,7 +89,7 @@ export function OtherOverrides({ caseView }: Props): React.JSX.Element {
         >
           <Stack gap="xs" align="flex-start">
             <span>
-              {t('override.otherText', { ids: shortIds(backupIds), time: format.time(since) })}{' '}
+              {t('override.otherText', { ids: shortIds(caseView, backupIds), time: format.time(since) })}{' '}
               <Link to={`/cases/${claimId}?show=overview`}>{t('override.otherCase')}</Link>
             </span>
             {isAdoptable && mayAdopt(ownerKey) ? <span>{t('override.adoptText')}</span> : null}
@@ -102,7 +104,8 @@ export function OtherOverrides({ caseView }: Props): React.JSX.Element {
 }
 
 /** Leads to the override of a key that a recovery has already replaced. */
-export function FormerKeys({ caseView: { formerKeys } }: Props): React.JSX.Element | null {
+export function FormerKeys({ caseView }: Props): React.JSX.Element | null {
+  const { formerKeys } = caseView;
   const { t } = useTranslation();
   const format = useFormat();
   if (formerKeys === undefined) return null;
@@ -111,7 +114,7 @@ export function FormerKeys({ caseView: { formerKeys } }: Props): React.JSX.Eleme
       {formerKeys.map((each) => (
         <Group key={keyScreen(each)} justify="space-between">
           <Text size="sm">
-            {t('override.formerKey', { id: shortIds(each.backupIds), date: format.date(each.lastUsedAt) })}
+            {t('override.formerKey', { id: shortIds(caseView, each.backupIds), date: format.date(each.lastUsedAt) })}
           </Text>
           <ScreenLink to={keyScreen(each)} label={t('override.formerOpen')} />
         </Group>

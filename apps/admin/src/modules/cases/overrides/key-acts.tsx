@@ -2,6 +2,7 @@ import { Alert, List, Stack, Text } from '@mantine/core';
 import { doubtsAboutDate, effectOfDate, heirsAtDate, type KeyAct, type KeyHistory } from '@wardkeep/operator';
 import { Icon, readableDisplay, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
+import { useShortId } from '../by-name/short-ids.js';
 import { Fold } from '../fold.js';
 
 function useNames(): (named: readonly (string | null)[]) => string {
@@ -18,8 +19,9 @@ export function ActText({ act }: { readonly act: KeyAct }): React.JSX.Element {
   const format = useFormat();
   const { named = [], contact = null, delaySeconds = null } = act.conditions ?? {};
   const namesOf = useNames();
+  const shortId = useShortId();
   const sentences = [
-    t(`override.acts.${act.kind}`, { id: act.backupId.slice(0, 8) }),
+    t(`override.acts.${act.kind}`, { id: shortId(act.backupId) }),
     named.length > 0 && t('override.named', { names: namesOf(named) }),
     delaySeconds !== null && t('override.delay', { time: format.duration(delaySeconds * 1000) }),
     contact !== null && t('override.contact', { contact }),
@@ -80,6 +82,7 @@ export function HeirsPreview(props: {
 }): React.JSX.Element | null {
   const { t } = useTranslation();
   const namesOf = useNames();
+  const shortId = useShortId();
   const items = (props.history === undefined ? [] : heirsAtDate(props.history, props.since)).filter(
     ({ heirs, removed, undoesDeletion }) => heirs.length + removed.length > 0 || undoesDeletion,
   );
@@ -90,7 +93,7 @@ export function HeirsPreview(props: {
         {items.map(({ backupId, heirs, removed, restored, undoesDeletion }) => (
           <span key={backupId}>
             {t(heirs.length === 0 ? 'override.heirs.nobody' : 'override.heirs.named', {
-              id: backupId.slice(0, 8),
+              id: shortId(backupId),
               names: namesOf(heirs),
             })}
             {removed.length === 0 ? null : <strong> {t('override.heirs.removed', { names: namesOf(removed) })}</strong>}
