@@ -127,7 +127,7 @@ describe('when a claimant follows a claim in the portal', () => {
     claimantPage = page;
     await show(open);
     await expectText('1 of 2 approvals');
-    await expectText('Never tell anyone your memorable information');
+    await expectText('If you have memorable information, never tell anyone');
     await look('claim-votes');
     await show(rejected);
     await heading('Your guardians declined this recovery');
@@ -200,7 +200,7 @@ describe('when a claimant follows a claim in the portal', () => {
   it('cancels a hold when the pointer moves off the button', async () => {
     await show(wrong);
     await page.getByText('Withdraw claim').first().click();
-    await expectText('remaining attempts are not affected');
+    await expectText('Your backup is not affected');
     await look('claim-withdraw');
     await page.getByRole('button', { name: 'Withdraw claim' }).hover();
     // Sent together, so that a stall of the test cannot complete the hold.

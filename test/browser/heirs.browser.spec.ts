@@ -334,7 +334,7 @@ describe('when a beneficiary has a letter for a seed and a will', () => {
     await read('details');
     await press('Send claim');
     await expectText('Call one guardian by');
-    await expectText('Never tell anyone the secret phrase, not even a guardian.');
+    await expectText('If you have a secret phrase, never tell anyone, even a guardian.');
     await read('talk');
 
     const claimId = page.url().split('/').at(-1) ?? '';

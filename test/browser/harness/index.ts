@@ -2,6 +2,7 @@ export * from './admin-steps.js';
 export * from './backups-steps.js';
 export { BrowserTime, skipPollingWaits } from './browser-time.js';
 export { launchChromium, launchFullChromium } from './chromium.js';
+export * from './by-name-steps.js';
 export * from './copy-steps.js';
 export * from './download-steps.js';
 export * from './heirs-steps.js';

@@ -34,6 +34,7 @@ import { ReplacedNotice } from './replaced-notice.js';
 import { StaleStatusNotice } from './stale-status-notice.js';
 import { useAnswered } from './stored-answers.js';
 import { opensWithNewClaim, UnavailableNotice } from './unavailable-notice.js';
+import { UnmatchedNotice } from './unmatched-notice.js';
 import { useClaimStatus } from './use-claim-status.js';
 import { useDisputeStep } from './use-dispute-step.js';
 import { VoteList, VoteProgress } from './vote-progress.js';
@@ -159,6 +160,7 @@ export default function ClaimPage(): React.JSX.Element {
     stage === 'delay' ||
     (!ENDED.has(stage) && [...(report?.items ?? []), ...wills].some(({ status }) => status === 'waiting'));
   const spellings = <OtherSpellings claim={claim} claims={overview.data.claims} stage={stage} />;
+  const hasUnmatched = report?.hasUnmatched === true && stage !== 'votes' && !ENDED.has(stage);
   const awaitsWill = !ENDED.has(stage) && wills.some((will) => !['taken-over', 'expired'].includes(will.status));
   return (
     <Page
@@ -172,6 +174,7 @@ export default function ClaimPage(): React.JSX.Element {
       <PauseNotice report={report} />
       <VoidedNotice report={report} />
       <UnavailableNotice backups={unavailable} />
+      {hasUnmatched && stage !== 'unmatched' ? <UnmatchedNotice kind="recovery" /> : null}
       {stage === 'votes' ? (
         <VoteProgress claimId={claimId} words={claim.words} federation={federation} report={report}>
           {spellings}
@@ -192,7 +195,8 @@ export default function ClaimPage(): React.JSX.Element {
           </Stack>
         </section>
       ) : null}
-      {stage === 'memorable' && report?.items?.some((item) => item.status === 'restored' && !item.isFinished) ? (
+      {stage === 'memorable' &&
+      report?.items?.some((item) => item.status === 'restored' && !item.isFinished && item.doubt === undefined) ? (
         <Text fw={600}>{t('restoring.unfinished')}</Text>
       ) : null}
       {stage === 'memorable' && report !== undefined ? <GuessForm {...form} report={report} /> : null}
@@ -200,13 +204,13 @@ export default function ClaimPage(): React.JSX.Element {
         <RestoreList report={report} />
       ) : null}
       {stage === 'items' && report !== undefined ? <NextGuess {...form} report={report} /> : null}
-      {stage === 'items' && hasRestored ? (
+      {hasRestored && (stage === 'items' || owned.some(({ doubt }) => doubt !== undefined)) ? (
         <Button size="lg" component={Link} to="/backups">
           {t('backups.title')}
         </Button>
       ) : null}
-      {stage === 'items' &&
-      wills.some((will) => will.status === 'needs-meeting' || will.status === 'needs-approvals') ? (
+      {hasUnmatched ||
+      (stage === 'items' && wills.some((will) => ['needs-meeting', 'needs-approvals'].includes(will.status))) ? (
         <Facts
           facts={[
             [
@@ -241,7 +245,7 @@ export default function ClaimPage(): React.JSX.Element {
           />
         ) : null}
         {stage === 'votes' || stage === 'rejected' ? null : (
-          <details className="ward-details" open={['unavailable', 'disputed', 'unknown'].includes(stage)}>
+          <details className="ward-details" open={['unavailable', 'disputed', 'unknown', 'unmatched'].includes(stage)}>
             <summary>{t('votes.title')}</summary>
             <GuardianContacts federation={federation} />
           </details>

@@ -41,6 +41,7 @@ describe('when a claimant returns to a claim', () => {
   it.each([
     ['not-found', 'nothing-found'],
     ['waiting', 'delay'],
+    ['unmatched', 'unmatched'],
     ['unknown', 'unknown'],
     ['lost', 'unavailable'],
   ] as const)('shows the outlook %s of an empty list as %s', (outlook, stage) => {

@@ -4,6 +4,7 @@ import { type ClaimStatus, type ClosedStatus, isClosedStatus } from '@wardkeep/p
 
 /**
  * `unknown`: the claim was approved, and too few guardians have said where it stands now.
+ * `unmatched`: nothing opens until guardians have matched a backup to the claim.
  * `items`: nothing of hers is to be opened now, but there are wills or restored backups to report on.
  */
 export type ClaimStage =
@@ -12,6 +13,7 @@ export type ClaimStage =
   | 'delay'
   | 'memorable'
   | 'items'
+  | 'unmatched'
   | 'nothing-found'
   | 'unavailable'
   | 'disputed'
@@ -27,6 +29,7 @@ export function claimStage(report: ClaimStatusReport): ClaimStage {
   if (backups.length > 0 && backups.every((backup) => backup.status === 'vetoed')) return stopped;
   if (status === 'open') return 'votes';
   if (outlook === 'unknown') return 'unknown';
+  if (outlook === 'unmatched') return 'unmatched';
   if (outlook === 'not-found') return 'nothing-found';
   return outlook === 'waiting' ? 'delay' : 'unavailable';
 }

@@ -16,11 +16,14 @@ import {
   hasOwnToOpen,
   openedBefore,
 } from './claim-stage.js';
+import { DoubtNotice } from './doubt-notice.js';
 import { GuessRefused } from './guess-refused.js';
 import { KeptConditions } from './kept-conditions.js';
 import { hasRenewed, isShownBeforehand, type Opened, openWithText, restoredAmong } from './open-backups.js';
 import { type SavedAt, savedAtIn } from './saved-at.js';
 import { useTries } from './use-tries.js';
+
+const needsWords = ({ unlock }: ClaimedBackupStatus): boolean => unlock !== 'name';
 
 interface BackupChoiceProps {
   readonly backups: readonly ClaimedBackupStatus[];
@@ -37,10 +40,12 @@ function BackupChoice({ backups, owned, items, savedAt, chosen, onChoose }: Back
   const { t } = useTranslation();
   const format = useFormat();
   const isOfVersions = backups.some((backup) => hasVersions(backup, backups));
-  const noteOn = ({ backupId, deletedAt, isVoid, isDeletionVoid }: ClaimedBackupStatus): string | null => {
+  const hint = backups.some(needsWords) ? 'guess.chooseHint' : 'guess.byName.chooseHint';
+  const noteOn = ({ backupId, deletedAt, isVoid, isDeletionVoid, doubt }: ClaimedBackupStatus): string | null => {
     if (isVoid === true) return t('choice.void');
     if (deletedAt !== undefined)
       return t(isDeletionVoid ? 'guess.voidDeletedOn' : 'guess.deletedOn', { when: format.time(deletedAt) });
+    if (doubt !== undefined) return t('doubt.title');
     const held = owned.find((each) => each.backupId === backupId);
     if (held !== undefined) return t('guess.held', { label: held.label });
     return items.some((item) => item.backupId === backupId && item.isOfOtherKey) ? t('guess.otherKey') : null;
@@ -49,7 +54,7 @@ function BackupChoice({ backups, owned, items, savedAt, chosen, onChoose }: Back
     <Radio.Group
       size="md"
       label={t('guess.choose')}
-      description={backups.length > 1 && t(isOfVersions ? 'guess.versionsHint' : 'guess.chooseHint')}
+      description={backups.length > 1 && t(isOfVersions ? 'guess.versionsHint' : hint)}
       value={chosen}
       onChange={onChoose}
     >
@@ -89,7 +94,7 @@ interface GuessFormProps {
   readonly onCounted: () => void;
 }
 
-/** Asks for the memorable information, and shows the remaining guesses. */
+/** Opens a backup. If it has memorable information, asks for that and shows the remaining guesses. */
 export function GuessForm(props: GuessFormProps): React.JSX.Element {
   const { t } = useTranslation();
   const task = useTask();
@@ -113,7 +118,8 @@ export function GuessForm(props: GuessFormProps): React.JSX.Element {
   if (task.isRunning || backups.length === 0) {
     return <GuardianProgress progress={task.progress} federation={federation} />;
   }
-  const left = backup === undefined ? null : guessesLeft(backup, task.error);
+  const asksWords = backup === undefined ? backups.every(needsWords) : needsWords(backup);
+  const left = backup === undefined || !asksWords ? null : guessesLeft(backup, task.error);
   const maker = items.find(({ backupId }) => backupId === backup?.backupId)?.madeBy;
   const atStake = offered.filter(
     (item) => item.madeBy === maker && isShownBeforehand(item) && !hasRenewed(owned, item.backupId),
@@ -128,7 +134,8 @@ export function GuessForm(props: GuessFormProps): React.JSX.Element {
     if (backup === undefined) return;
     void task.run(async (client, options) => {
       try {
-        const typed = { claim, owned, shown: atStake, except, backup, memorable, renews, isOwnVersion };
+        const words = asksWords ? { memorable } : {};
+        const typed = { claim, owned, shown: atStake, except, backup, words, renews, isOwnVersion };
         onOpened(await openWithText(client, typed, options));
       } catch (error) {
         // The input stays in the field, so that the user can correct it.
@@ -151,9 +158,10 @@ export function GuessForm(props: GuessFormProps): React.JSX.Element {
             onChoose={choose}
           />
         )}
+        <DoubtNotice doubt={backup?.doubt} kind="recovery" />
         {backup?.isOlder === true ? (
           <Alert color="yellow" variant="light" icon={<Icon name="warning" />}>
-            {t('guess.older')}
+            {t(asksWords ? 'guess.older' : 'guess.byName.older')}
           </Alert>
         ) : null}
         {backup?.deletedAt === undefined ? null : (
@@ -177,24 +185,26 @@ export function GuessForm(props: GuessFormProps): React.JSX.Element {
         />
         {left === 0 ? null : (
           <>
-            <SecretInput
-              label={t('guess.label')}
-              description={t('guess.hint')}
-              value={memorable}
-              onChange={(event) => setMemorable(event.currentTarget.value)}
-            />
+            {asksWords ? (
+              <SecretInput
+                label={t('guess.label')}
+                description={t('guess.hint')}
+                value={memorable}
+                onChange={(event) => setMemorable(event.currentTarget.value)}
+              />
+            ) : null}
             {left === null ? null : (
               <Text fw={600} role="status">
                 {t('guess.left', { count: left })}
               </Text>
             )}
-            {isRenewed ? null : (
+            {isRenewed || backup?.doubt !== undefined ? null : (
               <details className="ward-details">
                 <summary>{t('guess.options')}</summary>
                 <Checkbox
                   size="md"
                   label={t('guess.renew')}
-                  description={t('guess.renewHint')}
+                  description={t(asksWords ? 'guess.renewHint' : 'guess.byName.renewHint')}
                   checked={renews}
                   onChange={(event) => setRenews(event.currentTarget.checked)}
                 />
@@ -203,7 +213,10 @@ export function GuessForm(props: GuessFormProps): React.JSX.Element {
             {renews ? <KeptConditions items={atStake} savedAt={savedAt} /> : null}
             <BackAndNext
               next={t('guess.go')}
-              disabled={backup === undefined || memorable.trim() === '' || tries.isWrong(backup.manifestId, memorable)}
+              disabled={
+                backup === undefined ||
+                (asksWords && (memorable.trim() === '' || tries.isWrong(backup.manifestId, memorable)))
+              }
             />
           </>
         )}

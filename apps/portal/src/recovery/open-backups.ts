@@ -5,14 +5,23 @@ import {
   type ClaimOverview,
   type DeviceOverview,
 } from '@wardkeep/client/browser';
-import type { ClaimedBackupStatus, ClaimStatusReport, Recovered, RestoreItem } from '@wardkeep/client/internal';
+import type {
+  ClaimedBackupStatus,
+  ClaimStatusReport,
+  Recovered,
+  RecoverInput,
+  RestoreItem,
+} from '@wardkeep/client/internal';
+
+/** Empty for a backup that is locked by the owner's name. */
+type Words = Pick<RecoverInput, 'memorable'>;
 
 /** Result of a correct guess. It is never stored. */
 export interface OpenedBackup extends Recovered {
   /** True if this device had renewed the backup already, so that opening it changed nothing. */
   readonly wasRenewed: boolean;
-  /** The text that opened it, kept only while its renewal waits for the owner to confirm the conditions. */
-  readonly memorable: string | null;
+  /** What opened it, kept only while its renewal waits for the owner to confirm the conditions. */
+  readonly openedWith: Words | null;
 }
 
 export interface Opened {
@@ -31,7 +40,7 @@ interface Guess {
   readonly shown: readonly RestoreItem[];
   readonly except: readonly string[];
   readonly backup: ClaimedBackupStatus;
-  readonly memorable: string;
+  readonly words: Words;
   readonly renews: boolean;
   readonly isOwnVersion: boolean;
 }
@@ -56,7 +65,7 @@ export const isShownBeforehand = ({ conditions }: RestoreItem): boolean =>
 
 /** Opens and takes over the backups that share a text. It renews only those whose conditions the owner has seen. */
 export async function openWithText(client: BrowserClient, guess: Guess, options: CallOptions): Promise<Opened> {
-  const { claim, owned, shown, except, backup, memorable } = guess;
+  const { claim, owned, shown, except, backup, words } = guess;
   const { claimId } = claim;
   const backups: OpenedBackup[] = [];
   const open = async (id: string): Promise<Recovered> => {
@@ -64,12 +73,14 @@ export async function openWithText(client: BrowserClient, guess: Guess, options:
     const backupId = isChosen ? backup.backupId : id;
     const wasRenewed = hasRenewed(owned, backupId);
     const isShown = shown.some((item) => item.backupId === backupId);
-    const afterwards = !guess.renews || wasRenewed ? 'nothing' : isShown ? 'rotate' : 'install';
+    // Her new seed needs the take-over, so a doubted backup has no option to skip it.
+    const isWanted = guess.renews || backup.doubt !== undefined;
+    const afterwards = !isWanted || wasRenewed ? 'nothing' : isShown ? 'rotate' : 'install';
     const isOwnVersion = isChosen && guess.isOwnVersion;
-    const recovered = await client.recover({ claimId, memorable, backup: id, isOwnVersion, afterwards }, options);
+    const recovered = await client.recover({ claimId, ...words, backup: id, isOwnVersion, afterwards }, options);
     const { status, conditions } = recovered.ownership;
-    const isAsked = status === 'installed' && (!isShown || conditions !== undefined);
-    backups.push({ ...recovered, wasRenewed, memorable: isAsked ? memorable : null });
+    const isAsked = recovered.doubt === undefined && status === 'installed' && (!isShown || conditions !== undefined);
+    backups.push({ ...recovered, wasRenewed, openedWith: isAsked ? words : null });
     return recovered;
   };
   const status = () => client.claimStatus(claimId, options);
@@ -87,12 +98,15 @@ export async function renewOpened(
   }: { readonly claimId: string; readonly backup: OpenedBackup; readonly conditions?: string },
   options: CallOptions,
 ): Promise<OpenedBackup> {
-  const { memorable, manifestId } = backup;
-  if (memorable === null) return backup;
+  const { openedWith, manifestId } = backup;
+  if (openedWith === null) return backup;
   // The renewal needs the heirs' phrase from the bundle, which is kept nowhere.
-  const { secrets, ownership } = await client.recover({ claimId, memorable, backup: manifestId, conditions }, options);
+  const { secrets, ownership } = await client.recover(
+    { claimId, ...openedWith, backup: manifestId, conditions },
+    options,
+  );
   for (const { bytes } of secrets) bytes.wipe();
   if (ownership.conditions !== undefined) return { ...backup, ownership };
   if (ownership.status !== 'rotated') throw ownership.error;
-  return { ...backup, ownership, memorable: null };
+  return { ...backup, ownership, openedWith: null };
 }

@@ -3,16 +3,20 @@ import { type ClaimStatusReport, type ClaimSummary, isBusyCode } from '@wardkeep
 import { isClosedStatus } from '@wardkeep/protocol/internal';
 
 export type PolledReport = Pick<ClaimSummary, 'status' | 'approvalsNeeded' | 'decisions' | 'guardians' | 'heirs'> &
-  Partial<Pick<ClaimStatusReport, 'backups' | 'wills' | 'unavailable'>>;
+  Partial<Pick<ClaimStatusReport, 'backups' | 'wills' | 'unavailable' | 'hasUnmatched'>>;
 
 const responders = ({ guardians }: PolledReport): number[] =>
   guardians.filter(({ outcome }) => outcome === 'ok').map(({ index }) => index);
 
 /** The items that a report mentions, and those whose wait it says is over. */
-function factsOf({ backups = [], wills = [], unavailable = [], heirs }: PolledReport): string[] {
+function factsOf({ backups = [], wills = [], unavailable = [], heirs, hasUnmatched }: PolledReport): string[] {
   const listed = [...backups, ...wills, ...unavailable, ...(heirs ?? [])];
   const settled = [...backups.filter(({ status }) => status !== 'waiting' && status !== 'unknown'), ...unavailable];
-  return [...listed.map(({ backupId }) => backupId), ...settled.map(({ backupId }) => `${backupId} settled`)];
+  return [
+    ...listed.map(({ backupId }) => backupId),
+    ...settled.map(({ backupId }) => `${backupId} settled`),
+    ...(hasUnmatched ? ['unmatched'] : []),
+  ];
 }
 
 /** Whether `latest` says less than `shown` because a guardian has fallen silent. The end of a claim always counts. */

@@ -1,7 +1,7 @@
-import { Alert, Button, Stack, Text } from '@mantine/core';
+import { Alert, Button, List, Stack, Text } from '@mantine/core';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import type { ClaimOverview, DeviceOverview, FederationView } from '@wardkeep/client/browser';
-import { ErrorNotice, Icon, LeaveQuestion, Page, errorCode, isPendingError } from '@wardkeep/ui';
+import { ErrorNotice, Icon, LeaveQuestion, Page, SectionCard, errorCode, isPendingError } from '@wardkeep/ui';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
@@ -9,6 +9,7 @@ import { portalClient } from '../device/client.js';
 import { StorageWarning } from '../shell/storage-warning.js';
 import { OfferList } from './conditions-choice.js';
 import { ChooseConditions, ConfirmConditions } from './confirm-conditions.js';
+import { DoubtNotice } from './doubt-notice.js';
 import { NextGuess } from './guess-form.js';
 import type { Opened, OpenedBackup } from './open-backups.js';
 import { isPartialReport, PartialReportError } from './partial-report.js';
@@ -18,6 +19,7 @@ import { ShiftedSeedNotice } from './shifted-seed-notice.js';
 import { titleOf } from './secret-display.js';
 import { useAnswered } from './stored-answers.js';
 import { UnavailableNotice } from './unavailable-notice.js';
+import { UnmatchedNotice } from './unmatched-notice.js';
 
 const keysOf = ({ backupId, secrets }: OpenedBackup): string[] => secrets.map((_, at) => `${backupId}/${String(at)}`);
 
@@ -32,6 +34,7 @@ function BackupSecrets(props: {
   const keys = keysOf(props.backup);
   return (
     <>
+      <DoubtNotice doubt={props.backup.doubt} kind="recovery" />
       <ShiftedSeedNotice secrets={secrets} />
       {secrets.map((secret, at) => (
         <SecretCard
@@ -42,14 +45,31 @@ function BackupSecrets(props: {
           onKept={() => props.onKept(keys[at] ?? '')}
         />
       ))}
+      {props.backup.doubt === undefined ? null : <MoveSteps />}
     </>
+  );
+}
+
+const MOVE_STEPS = ['restore', 'wallet', 'protect', 'close'] as const;
+
+/** “My backups” leads through these steps, and keeps them as a task until the backup is closed. */
+function MoveSteps(): React.JSX.Element {
+  const { t } = useTranslation();
+  return (
+    <SectionCard title={t('doubt.next')}>
+      <List type="ordered" spacing="xs">
+        {MOVE_STEPS.map((step) => (
+          <List.Item key={step}>{t(`doubt.steps.${step}`)}</List.Item>
+        ))}
+      </List>
+    </SectionCard>
   );
 }
 
 /** Reports the take-over that got least far. */
 function OwnershipNotice({ backups }: { readonly backups: readonly OpenedBackup[] }): React.JSX.Element | null {
   const { t } = useTranslation();
-  const changes = backups.filter((each) => !each.wasRenewed && each.memorable === null).map((each) => each.ownership);
+  const changes = backups.filter((each) => !each.wasRenewed && each.openedWith === null).map((each) => each.ownership);
   const [least] = ['unchanged', 'installed', 'rotated'].flatMap((each) =>
     changes.filter(({ status }) => status === each),
   );
@@ -65,7 +85,7 @@ function OwnershipNotice({ backups }: { readonly backups: readonly OpenedBackup[
   const isPending = least?.status === 'unchanged' && isPendingError(least.error);
   const status = isPending ? 'pending' : (least?.status ?? 'owned');
   const isSettled = status === 'rotated' || status === 'owned';
-  if (isSettled && backups.some(({ memorable }) => memorable !== null)) return null;
+  if (isSettled && backups.some(({ openedWith }) => openedWith !== null)) return null;
   return (
     <Alert
       variant="light"
@@ -134,12 +154,15 @@ export function RecoveredPage(props: {
       ...before,
       backups: before.backups.map((each) => (each.backupId === renewed.backupId ? renewed : each)),
     }));
-  const unrenewed = backups.filter(({ memorable }) => memorable !== null);
+  const unrenewed = backups.filter(({ openedWith }) => openedWith !== null);
   const unconfirmed = unrenewed.filter(({ ownership }) => ownership.conditions === undefined);
   const unchosen = unrenewed.filter(({ ownership }) => ownership.conditions !== undefined);
   const ownsNone = backups.every(({ wasRenewed, ownership }) => !wasRenewed && ownership.status === 'unchanged');
+  const isAllDoubted = backups.every(({ doubt }) => doubt !== undefined);
+  // A doubted backup is never renewed, so only a failed take-over is news.
+  const reportable = backups.filter(({ doubt, ownership }) => doubt === undefined || ownership.status === 'unchanged');
   return (
-    <Page title={t('recovered.title')} text={t('recovered.text')}>
+    <Page title={t(isAllDoubted ? 'doubt.pageTitle' : 'recovered.title')} text={t('recovered.text')}>
       {backups.map((backup) => (
         <BackupSecrets
           key={backup.backupId}
@@ -153,9 +176,10 @@ export function RecoveredPage(props: {
         <ChooseConditions key={backup.backupId} claim={claim} backup={backup} onRenewed={replace} />
       ))}
       {unconfirmed.length === 0 ? null : <ConfirmConditions claim={claim} backups={unconfirmed} onRenewed={replace} />}
-      <OwnershipNotice backups={backups} />
+      {reportable.length === 0 ? null : <OwnershipNotice backups={reportable} />}
       {report === null ? <Text size="sm">{t('restoring.oldDevice')}</Text> : <RestoreList report={report} />}
       <UnavailableNotice backups={report?.progress?.unavailable} />
+      {report?.hasUnmatched ? <UnmatchedNotice kind="recovery" /> : null}
       {errorCode(stoppedBy) === 'WRONG_MEMORABLE' ? (
         <Text size="sm">{t('restoring.otherText')}</Text>
       ) : (
@@ -175,7 +199,7 @@ export function RecoveredPage(props: {
       <ErrorNotice error={error} />
       <StorageWarning />
       <Stack gap="sm">
-        {ownsNone ? null : (
+        {ownsNone || isAllDoubted ? null : (
           <Button size="lg" variant="default" component={Link} to={`/kit/${federation.federationId}`}>
             {t('recovered.kit')}
           </Button>
@@ -183,7 +207,7 @@ export function RecoveredPage(props: {
         {/* Her word counts only once every secret was shown, copied or downloaded. */}
         <Button
           size="lg"
-          variant="default"
+          variant={isAllDoubted ? 'filled' : 'default'}
           component={Link}
           to="/backups"
           data-sure={isSeen}

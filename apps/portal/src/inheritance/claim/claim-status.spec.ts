@@ -45,6 +45,11 @@ describe('when a claim is not approved yet', () => {
 });
 
 describe('when a claim is approved', () => {
+  it('says that a backup awaits its match, unless another item has more to say', () => {
+    expect(stageAndConditions(approved([], { hasUnmatched: true }))).toEqual(['unmatched']);
+    expect(stageAndConditions(approved([['DELAY_NOT_OVER', 200]], { hasUnmatched: true }))[0]).toBe('waiting');
+  });
+
   it.each([
     ['NOT_MATCHED', 'confirming'],
     ['EVIDENCE_MISSING', 'missing'],

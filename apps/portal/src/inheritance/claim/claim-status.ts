@@ -22,6 +22,7 @@ export type HeirsReport = Pick<
       | 'evidence'
       | 'unavailable'
       | 'unconfirmedNames'
+      | 'hasUnmatched'
       | 'hasPause'
       | 'voidedBy'
       | 'dispute'
@@ -56,6 +57,7 @@ export type Stage =
   | 'talk'
   | 'votes'
   | 'name-unconfirmed'
+  | 'unmatched'
   | 'nothing-found'
   | 'unavailable'
   | (typeof STAGE_BY_CONDITION)[Condition]
@@ -132,6 +134,7 @@ function stageOf(report: HeirsReport, items: readonly Item[]): Stage {
     undeclined.some(({ condition }) => condition === code),
   );
   if (found !== undefined) return found[1];
+  if (report.hasUnmatched) return 'unmatched';
   if (report.unconfirmedNames !== undefined) return 'name-unconfirmed';
   if (report.unavailable !== undefined) return 'unavailable';
   if (items.length > 0) return 'not-named';
@@ -167,6 +170,7 @@ export function guardianMark(
     isMeeting(stage) ||
     stage === 'confirming' ||
     stage === 'missing' ||
+    stage === 'unmatched' ||
     stage === 'name-unconfirmed' ||
     stage === 'rejected';
   if (showsVotes && isAmong(report.approvals)) return 'approved';

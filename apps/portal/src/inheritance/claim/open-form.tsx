@@ -1,6 +1,7 @@
 import { Alert, Button, Stack, Text } from '@mantine/core';
 import type { ClaimedBackupStatus } from '@wardkeep/client/internal';
 import { checkSecretPhrase, type FederationView, type SecretPhraseCheck } from '@wardkeep/client/browser';
+import { isWordless } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Form, Icon, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -130,7 +131,7 @@ export function OpenForm(props: {
     .filter(({ manifestId }) => !opening.opened.some((item) => item.manifestId === manifestId));
   if (closed.length === 0) return null;
   const needing = (unlock: Openable['unlock']) => closed.filter((item) => item.unlock === unlock);
-  const free = needing('quorum');
+  const free = closed.filter(({ unlock }) => unlock !== null && isWordless(unlock));
   const needsInput = free.length < closed.length;
   return (
     <Stack gap="lg">

@@ -6,9 +6,11 @@ import { Hint, Icon, LeaveQuestion, Page, SectionCard, useFormat, useSaving } fr
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
+import { DoubtNotice } from '../../recovery/doubt-notice.js';
 import { asText, SecretCard, useWipeOnUnmount } from '../../recovery/secret-card.js';
 import { ShiftedSeedNotice } from '../../recovery/shifted-seed-notice.js';
 import { titleOf } from '../../recovery/secret-display.js';
+import { UnmatchedNotice } from '../../recovery/unmatched-notice.js';
 import { isClaimants, type Item } from './claim-status.js';
 import { EstateRecord, ReleasedNotice } from './estate-record.js';
 import { GuardianList } from './guardian-list.js';
@@ -67,6 +69,7 @@ function Secrets(props: {
   useWipeOnUnmount(secrets);
   return (
     <>
+      <DoubtNotice doubt={item.doubt} kind="inheritance" />
       {secrets.filter(isMessage).map((secret, at) => (
         <Message key={at} secret={secret} onKept={() => onKept(secret)} />
       ))}
@@ -130,8 +133,9 @@ export function OpenedPage(props: {
         {opened.filter((item) => !hasWallet(item.secrets)).map(show)}
         {secrets.some(({ kind }) => DOCUMENTS.has(kind)) ? <Hint>{t('left.notLegal')}</Hint> : null}
         {opened.filter((item) => hasWallet(item.secrets)).map(show)}
-        <SeedGuide secrets={secrets} />
+        <SeedGuide secrets={secrets} isDoubted={opened.some(({ doubt }) => doubt !== undefined)} />
         <ItemList title={t('heirs.otherItems')} items={others.filter(({ condition }) => condition !== 'READY')} />
+        {report.hasUnmatched ? <UnmatchedNotice kind="inheritance" /> : null}
         <UnconfirmedNames report={report} names={[]} />
         <GuardianList federation={federation} />
       </Stack>

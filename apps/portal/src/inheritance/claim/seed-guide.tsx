@@ -3,7 +3,7 @@ import { type BackupSecret, FEDIMINT_WALLET_KIND } from '@wardkeep/protocol/inte
 import { Icon, SectionCard } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 
-const STEPS = ['write', 'restore', 'move'] as const;
+const STEPS = ['write', 'restore'] as const;
 
 const SEEDS = ['bip39', 'seed', 'electrum', 'slip39', 'aezeed', 'monero', 'polyseed', FEDIMINT_WALLET_KIND];
 
@@ -12,7 +12,14 @@ export const hasWallet = (secrets: readonly BackupSecret[]): boolean =>
   secrets.some(({ kind }) => SEEDS.includes(kind) || kind === 'vault-share');
 
 /** Explains wallet seeds and vault shares to someone who has never used a wallet. Renders nothing for other secrets. */
-export function SeedGuide({ secrets }: { readonly secrets: readonly BackupSecret[] }): React.JSX.Element | null {
+export function SeedGuide({
+  secrets,
+  isDoubted,
+}: {
+  readonly secrets: readonly BackupSecret[];
+  /** Whether someone else may know a seed, so that the money cannot wait for the estate. */
+  readonly isDoubted: boolean;
+}): React.JSX.Element | null {
   const { t } = useTranslation();
   const has = (...kinds: string[]): boolean => secrets.some(({ kind }) => kinds.includes(kind));
   const hasSeed = has(...SEEDS);
@@ -23,7 +30,7 @@ export function SeedGuide({ secrets }: { readonly secrets: readonly BackupSecret
         <>
           <Text>{t('left.seed.text')}</Text>
           <List type="ordered" spacing="xs">
-            {STEPS.map((step) => (
+            {[...STEPS, isDoubted ? 'moveNow' : 'move'].map((step) => (
               <List.Item key={step}>{t(`left.seed.steps.${step}`)}</List.Item>
             ))}
           </List>

@@ -8,6 +8,7 @@ import { AwaitedNotice } from '../../recovery/awaited-notice.js';
 import { PauseNotice } from '../../recovery/pause-notice.js';
 import { VoidedNotice } from '../../recovery/voided-notice.js';
 import { UnavailableNotice } from '../../recovery/unavailable-notice.js';
+import { UnmatchedNotice } from '../../recovery/unmatched-notice.js';
 import { useDisputeStep } from '../../recovery/use-dispute-step.js';
 import { StorageWarning } from '../../shell/storage-warning.js';
 import { type HeirsReport, isMeeting, type Stage, type Status } from './claim-status.js';
@@ -52,7 +53,8 @@ export function StatusPage(props: {
   const text = hasJoined && DIFFERS_IF_JOINED.has(stage) ? `joining.texts.${stage}` : `heirs.texts.${stage}`;
   const canOpen = stage === 'open' && !hasJoined;
   // A beneficiary can join after the approvals, and must then still be identified.
-  const showsWords = isMeeting(stage) || stage === 'missing' || (hasJoined && stage === 'confirming');
+  const showsWords =
+    isMeeting(stage) || stage === 'missing' || stage === 'unmatched' || (hasJoined && stage === 'confirming');
   const listed = canOpen ? items.filter(({ condition }) => condition !== 'READY') : items;
   const awaited = items.some(({ condition }) => condition === 'DATE_UNKNOWN') ? report?.awaitedGuardians : undefined;
   const isApproved = report !== undefined && report.approvals.length >= report.approvalsNeeded;
@@ -67,6 +69,7 @@ export function StatusPage(props: {
       <PauseNotice report={report} />
       <VoidedNotice report={report} />
       {awaited === undefined ? null : <AwaitedNotice awaited={awaited} />}
+      {isLive && report?.hasUnmatched && stage !== 'unmatched' ? <UnmatchedNotice kind="inheritance" /> : null}
       {isLive ? <UnconfirmedNames report={report} names={names} /> : null}
       <ItemList title={t(canOpen ? 'heirs.otherItems' : 'heirs.items')} items={listed} />
       <GuardianList federation={federation} stage={stage} report={report} />

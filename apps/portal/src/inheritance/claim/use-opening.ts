@@ -4,7 +4,10 @@ import { useState } from 'react';
 import { useTask } from '../../device/use-task.js';
 
 /** An opened item. It is never stored. */
-export interface OpenedItem extends Pick<Recovered, 'manifestId' | 'backupId' | 'label' | 'secrets' | 'createdAt'> {
+export interface OpenedItem extends Pick<
+  Recovered,
+  'manifestId' | 'backupId' | 'label' | 'secrets' | 'createdAt' | 'doubt'
+> {
   /** Milliseconds since 1970. */
   readonly openedAt: number;
 }
@@ -44,8 +47,12 @@ export function useOpening(claimId: string, onTried: () => void): Opening {
             label = '',
             secrets,
             createdAt,
+            doubt,
           } = await client.recover({ ...input, backup: manifestId }, options);
-          setOpened((before) => [...before, { manifestId, backupId, label, secrets, createdAt, openedAt: Date.now() }]);
+          setOpened((before) => [
+            ...before,
+            { manifestId, backupId, label, secrets, createdAt, ...(doubt && { doubt }), openedAt: Date.now() },
+          ]);
         },
       });
       setResult(outcome);
