@@ -95,7 +95,8 @@ describe('when two guardians practise', () => {
 
 describe('when owners are invited', () => {
   it('shows a new invite code once, and counts its uses', async () => {
-    await goTo('Invites');
+    await goTo('Members');
+    await page.getByRole('link', { name: 'Open invites' }).click();
     await page.getByLabel('Number of people').fill('2');
     await page.getByRole('button', { name: 'Create invite' }).click();
     await expect(page.getByRole('heading', { name: `Invite to ${NAME}` })).toBeVisible();
@@ -123,15 +124,15 @@ describe('when owners are invited', () => {
     await reviewer.look(page, 'invites');
   });
 
-  it('shows the number of backups on the Health page, and the figures at the former Members address', async () => {
+  it('shows the number of backups on the Health page, and the figures at their own address', async () => {
     await goTo('Health');
     await expectText('1 backup of 1 person.');
     await expect(page.getByRole('main').getByRole('link', { name: 'See your share files' })).toBeVisible();
-    await page.goto(page.url().replace('#/conditions', '#/members'));
+    await page.goto(page.url().replace('#/conditions', '#/usage'));
     await expect(section('Storage')).toBeVisible();
     const backups = page.locator('dl > div').filter({ hasText: /^Backups/ });
     expect(await backups.locator('dd').innerText()).toBe('1');
-    await reviewer.look(page, 'members');
+    await reviewer.look(page, 'usage');
   });
 
   it('finds damaged shares in a scrub, and lets the operator agree to a repair', async () => {
@@ -332,8 +333,11 @@ describe('when the federation winds down', () => {
     await federation.at(2).post('/admin/v1/federation/wind-down', { name: NAME });
     await expectText('The federation is winding down');
     await reviewer.look(page, 'winding-down');
-    await goTo('Invites');
+    await goTo('Members');
     await expectText('You cannot create invites');
+    expect(await page.getByRole('link', { name: /^Invite / }).count()).toBe(0);
+    await page.getByRole('link', { name: 'Open invites' }).click();
+    await expectText('All open invites');
     expect(await page.getByRole('button', { name: 'Create invite' }).count()).toBe(0);
     await reviewer.look(page, 'invites-closed');
   });

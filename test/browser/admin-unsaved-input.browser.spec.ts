@@ -51,8 +51,8 @@ describe('when a guardian decides on a case', () => {
 
   it('leaves without a prompt when a decision is selected but nothing is typed', async () => {
     await followLink(page, 'Reject');
-    await page.getByRole('link', { name: 'Invites' }).click();
-    await expect(page.getByRole('heading', { name: 'Invites', exact: true })).toBeVisible();
+    await page.getByRole('link', { name: 'Members' }).click();
+    await expect(page.getByRole('heading', { name: 'Members', exact: true })).toBeVisible();
     await page.goBack();
     await followLink(page, 'needs your vote');
   });
@@ -73,7 +73,7 @@ describe('when a guardian decides on a case', () => {
 
   it('asks for confirmation before leaving, and stays on request', async () => {
     const backToInbox = () => page.evaluate(() => history.go(-(history.state as { idx: number }).idx));
-    for (const leave of [backToInbox, () => page.getByRole('link', { name: 'Invites' }).click()]) {
+    for (const leave of [backToInbox, () => page.getByRole('link', { name: 'Members' }).click()]) {
       await leave();
       await answer('Stay on this page');
       await expect(question()).toBeHidden();
@@ -86,8 +86,8 @@ describe('when a guardian decides on a case', () => {
     await hold(page, 'Hold to approve');
     await stepUp(page);
     await expect(page.getByText('You approved this claim.')).toBeVisible();
-    await page.getByRole('link', { name: 'Invites' }).click();
-    await expect(page.getByRole('heading', { name: 'Invites', exact: true })).toBeVisible();
+    await page.getByRole('link', { name: 'Members' }).click();
+    await expect(page.getByRole('heading', { name: 'Members', exact: true })).toBeVisible();
   });
 });
 

@@ -63,7 +63,7 @@ it('opens a case without a connection, and approves it once', async () => {
 });
 
 it('keeps a new invite on screen, and from the translator', async () => {
-  await steps.goToPath(page, '/invites');
+  await steps.goToPath(page, '/members/invites');
   await line.follow(page, async () => {
     await page.getByLabel('Label (optional)').fill('for Anna');
     await press('Create invite');

@@ -79,10 +79,10 @@ it('gives a guardian that has left the same instruction on every screen and at t
 });
 
 it('offers her no invites', async () => {
-  const page = await open(4, '/invites');
+  const page = await open(4, '/members/invites');
   await expect(page.getByText('This node cannot invite anyone')).toBeVisible();
   expect(await page.getByRole('button', { name: 'Create invite' }).count()).toBe(0);
-  expect(await page.getByRole('link', { name: 'Invites' }).count()).toBe(0);
+  expect(await page.getByRole('link', { name: 'Members', exact: true }).count()).toBe(0);
   await review(page, 'leaving-invites');
   expect(await command(4, 'invite', 'list')).toContain('cannot create or revoke invites');
 });

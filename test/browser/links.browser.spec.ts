@@ -83,7 +83,7 @@ afterAll(async () => {
 
 describe('when an invite is scanned', () => {
   it('links to the home', async () => {
-    const page = await signIn(await newPerson(), federation.at(1), '/invites');
+    const page = await signIn(await newPerson(), federation.at(1), '/members/invites');
     await page.getByRole('button', { name: 'Create invite' }).click();
     invite = await scan(page, 'QR code of the invite');
     expect(invite).toMatch(new RegExp(`^${federation.home}/#wk1`));

@@ -252,10 +252,10 @@ describe('when a file fails to load and the signal returns', () => {
   it('the admin app shows the page that was waiting', async () => {
     const person = await newPerson();
     const restore = await cut(person, 'rest');
-    const page = await signIn(person, federation.at(1), '/invites');
+    const page = await signIn(person, federation.at(1), '/members');
     await expect(noticeOf(page)).toBeVisible();
     await restore();
-    await expect(page.getByRole('heading', { level: 1, name: 'Invites' })).toBeVisible();
+    await expect(page.getByRole('heading', { level: 1, name: 'Members' })).toBeVisible();
   });
 });
 

@@ -104,7 +104,7 @@ it('tells her how to repair a seed that was stored with its label', async () => 
 });
 
 it('reads Nepali digits in a number field', async () => {
-  await goToPath(admin, '/invites');
+  await goToPath(admin, '/members/invites');
   const people = admin.getByLabel('Number of people');
   await people.clear();
   await pressKeys(people, '१२०');

@@ -52,7 +52,7 @@ beforeAll(async () => {
     RunningFederation.found({ inProcess: true, guardians: 3 }),
   ]);
   await Promise.all([1, 2].map((index) => addOperator(federation.at(index))));
-  [page, other] = await Promise.all([pageOf(1, '/invites'), pageOf(2, '/federation')]);
+  [page, other] = await Promise.all([pageOf(1, '/members/invites'), pageOf(2, '/federation')]);
 });
 afterAll(async () => {
   await browser?.close();

@@ -29,6 +29,11 @@ const ErasuresPage = lazy(() => import('./modules/erasures/erasures-page.js'));
 const DeathsPage = lazy(() => import('./modules/cases/deaths-page.js'));
 const PracticePage = lazy(() => import('./modules/cases/practice-page.js'));
 const HealthPage = lazy(() => import('./modules/monitoring/health-page.js'));
+const MembersPage = lazy(() => import('./modules/members/members-page.js'));
+const MemberPage = lazy(() => import('./modules/members/member-page.js'));
+const NewMemberPage = lazy(() => import('./modules/members/new-member-page.js'));
+const ListPage = lazy(() => import('./modules/members/list/list-page.js'));
+const SlipsPage = lazy(() => import('./modules/members/slips/slips-page.js'));
 const InvitesPage = lazy(() => import('./modules/federation/invites/invites-page.js'));
 const FederationPage = lazy(() => import('./modules/federation/federation-page.js'));
 const FoundingPage = lazy(() => import('./modules/federation/founding-page.js'));
@@ -84,9 +89,14 @@ function Screens({ onRestore }: { readonly onRestore: (code: string) => void }):
         <Route path="/deaths" element={<DeathsPage />} />
         <Route path="/practice" element={<PracticePage />} />
         <Route path="/conditions" element={<HealthPage />} />
-        <Route path="/members" element={<HealthPage />} />
+        <Route path="/usage" element={<HealthPage />} />
         <Route path="/backup-health" element={<HealthPage />} />
-        <Route path="/invites" element={<InvitesPage />} />
+        <Route path="/members" element={<MembersPage />} />
+        <Route path="/members/new" element={<NewMemberPage />} />
+        <Route path="/members/list" element={<ListPage />} />
+        <Route path="/members/slips" element={<SlipsPage />} />
+        <Route path="/members/invites" element={<InvitesPage />} />
+        <Route path="/members/:memberId" element={<MemberPage />} />
         <Route path="/federation" element={<FederationPage />} />
         <Route path="/renewal" element={<ResharePage />} />
         <Route path="/founding" element={<FoundingPage />} />

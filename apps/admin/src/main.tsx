@@ -14,6 +14,7 @@ import copies from './messages/copies.en.json';
 import general from './messages/en.json';
 import erasures from './messages/erasures.en.json';
 import errors from './messages/errors.en.json';
+import members from './messages/members.en.json';
 import restore from './messages/restore.en.json';
 import storage from './messages/storage.en.json';
 import survival from './messages/survival.en.json';
@@ -44,7 +45,18 @@ async function start(root: HTMLElement): Promise<void> {
   window.history.replaceState(window.history.state, '', repairLink(window.location.href));
   watchActivity(window);
   const messages = await startMessages({
-    en: { ...general, ...appHome, ...cases, ...copies, ...erasures, ...errors, ...restore, ...storage, ...survival },
+    en: {
+      ...general,
+      ...appHome,
+      ...cases,
+      ...copies,
+      ...erasures,
+      ...errors,
+      ...members,
+      ...restore,
+      ...storage,
+      ...survival,
+    },
     es: mergeMessages(import.meta.glob<MessageFile>(['./messages/es.json', './messages/*.es.json'])),
   });
   createRoot(root).render(

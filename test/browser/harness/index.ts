@@ -11,6 +11,7 @@ export { Journey } from './journey.js';
 export * from './keyboard.js';
 export * from './leave-steps.js';
 export * from './life-event-steps.js';
+export * from './member-steps.js';
 export { EXECUTOR_PHRASE, ownerWithHeirs } from './owner-with-heirs.js';
 export * from './paper-steps.js';
 export * from './portal-steps.js';

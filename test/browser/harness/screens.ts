@@ -27,8 +27,11 @@ export interface Screen {
 const ADMIN_PATHS = [
   'cases',
   'practice',
+  'usage',
   'members',
-  'invites',
+  'members/new',
+  'members/list',
+  'members/invites',
   'federation',
   'renewal',
   'founding',
@@ -68,7 +71,7 @@ export async function prepareScreens(
   const [admin, portal] = [screen('admin', operatorPage), screen('portal', ownerPage)];
   const screens = [
     screen('admin', visitorPage)('', 'sign-in'),
-    ...ADMIN_PATHS.map((path) => admin(path)),
+    ...ADMIN_PATHS.map((path) => admin(path, path.replace('/', '-'))),
     admin(`cases/${claimId}`, 'case'),
     portal(''),
     ...PORTAL_PATHS.map((path) => portal(path)),

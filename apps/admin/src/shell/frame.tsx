@@ -46,6 +46,8 @@ function AccountMenu({ me }: { readonly me: MeResponse }): React.JSX.Element {
       return;
     }
     queries.clear();
+    // It may hold a pasted list of members.
+    window.sessionStorage.clear();
     window.location.reload();
   };
   return (

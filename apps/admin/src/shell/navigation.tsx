@@ -96,7 +96,7 @@ export function Navigation(props: { readonly isOpen: boolean; readonly role: Ope
     { to: '/cases', label: t('inbox.title'), icon: 'inbox', isWanted: isSealed },
     { to: '/erasures', label: t('erasures.title'), icon: 'trash', isWanted: erasures.all > 0 },
     { to: '/conditions', label: t('conditions.title'), icon: 'shield', isWanted: true },
-    { to: '/invites', label: t('invites.title'), icon: 'ticket', isWanted: isSealed && !isOutOfService(status) },
+    { to: '/members', label: t('memberList.title'), icon: 'people', isWanted: isSealed && !isOutOfService(status) },
     { to: '/federation', label: t('federation.title'), icon: 'network', isWanted: isSealed },
     { to: '/log', label: t('log.title'), icon: 'book', isWanted: true },
     { to: '/operators', label: t('operators.title'), icon: 'key', isWanted: isAdmin },

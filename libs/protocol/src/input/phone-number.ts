@@ -1,11 +1,15 @@
 /** Reads phone numbers as people type them. It has its own entry point, because the world's numbering plans are large. */
 import {
   findPhoneNumbersInText,
+  getCountries,
   isSupportedCountry,
   parsePhoneNumberFromString,
   type PhoneNumber,
 } from 'libphonenumber-js/min';
 import { toAsciiDigits } from './digits.js';
+
+/** The countries whose numbers can be read, as ISO 3166-1 alpha-2. */
+export const PHONE_COUNTRIES: readonly string[] = /* @__PURE__ */ getCountries();
 
 /** Phones put direction marks around a copied number. */
 const plain = (text: string): string => toAsciiDigits(text).replace(/\p{Cf}/gu, '');

@@ -6,7 +6,7 @@ import { useFederation, useOutlook } from '../../api/queries.js';
 import { findReplacement } from '../federation/replaced-notice.js';
 
 /** Health itself, and the screen that precedes the checklist. */
-const PAGES_WITHOUT = new Set(['/conditions', '/members', '/backup-health', '/restored']);
+const PAGES_WITHOUT = new Set(['/conditions', '/usage', '/backup-health', '/restored']);
 
 /** Leads to Health from every other page, so that operators do not first learn of a problem from a rejected vote. */
 export function RestoreBanner(): React.JSX.Element | null {

@@ -124,7 +124,7 @@ function Sealed(): React.JSX.Element {
         <PublicWords kind="fingerprint" words={config.fingerprint} label={t('federation.fingerprint')} />
       )}
       <div>
-        <Button component={Link} to="/invites" leftSection={<Icon name="ticket" />}>
+        <Button component={Link} to="/members" leftSection={<Icon name="people" />}>
           {t('founding.next')}
         </Button>
       </div>

@@ -141,7 +141,7 @@ export default function HealthPage(): React.JSX.Element {
             <HoldersCard health={health.data} />
             <ScrubCard health={health.data} />
           </Section>
-          <Section path="/members" title={t('members.title')}>
+          <Section path="/usage" title={t('members.title')}>
             <UsageCards members={usage} />
           </Section>
         </>

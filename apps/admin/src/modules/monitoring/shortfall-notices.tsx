@@ -7,7 +7,7 @@ import { useMe } from '../../api/queries.js';
 
 const REMEDIES: Readonly<Record<Shortfall, { readonly to: string; readonly label: string }>> = {
   'no-mail': { to: '/mail', label: 'mail.setUp' },
-  'no-first-copies': { to: '/invites', label: 'outlook.whoLacks' },
+  'no-first-copies': { to: '/members', label: 'outlook.whoLacks' },
   'nothing-copied': { to: '/share-files', label: 'outlook.ownCopies' },
 };
 

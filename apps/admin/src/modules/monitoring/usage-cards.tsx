@@ -12,8 +12,8 @@ export function UsageSummary({ members }: { readonly members: MembersResponse })
     return (
       <Text>
         {t('members.emptyText')}{' '}
-        <Anchor component={Link} to="/invites" underline="always">
-          {t('invites.new')}
+        <Anchor component={Link} to="/members" underline="always">
+          {t('founding.next')}
         </Anchor>
       </Text>
     );

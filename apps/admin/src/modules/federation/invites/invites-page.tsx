@@ -14,12 +14,13 @@ import {
 } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Link } from 'react-router';
 import { useAdminQuery, useFederation, useMe } from '../../../api/queries.js';
 import { useAction } from '../../../api/use-action.js';
 import { ConfirmButton } from '../../../shell/confirm-button.js';
 import { Loading } from '../../../shell/loading.js';
 import { PrintButton } from '../../../shell/print-button.js';
+import { BackToMembers } from '../../members/back-link.js';
+import { useInviting } from '../../members/use-inviting.js';
 import { findSelf } from '../find-self.js';
 import { InviteForm } from './invite-form.js';
 
@@ -29,12 +30,6 @@ const COLORS: Readonly<Record<InviteView['status'], string>> = {
   expired: 'gray',
   revoked: 'red',
 };
-
-const CLOSED = {
-  'not-guardian': { title: 'invites.notGuardian', text: 'invites.notGuardianText' },
-  'winding-down': { title: 'invites.closed', text: 'invites.closedText' },
-  'no-home': { title: 'appHome.missing', text: 'appHome.missingText' },
-} as const;
 
 /** An invite to show or print. Its code cannot be retrieved later. */
 function InviteSheet(props: { readonly invite: CreatedInvite; readonly onClose: () => void }): React.JSX.Element {
@@ -128,31 +123,20 @@ function InviteRow(props: { readonly invite: InviteView; readonly mayChange: boo
   );
 }
 
-/** Invites let owners enrol. Every guardian honours those created here. */
+/** Invites that name nobody, as wallets need them. Every guardian honours those created here. */
 export default function InvitesPage(): React.JSX.Element {
   const { t } = useTranslation();
   const invites = useAdminQuery('invites', { everyMs: 15_000 });
   const closedBy = invites.data?.closedBy;
   const mayChange = useMe().data?.role === 'admin' && closedBy !== 'not-guardian';
+  const { mayInvite, notices } = useInviting();
   const [made, setMade] = useState<CreatedInvite | null>(null);
   if (made !== null) return <InviteSheet invite={made} onClose={() => setMade(null)} />;
   const all = invites.data?.invites ?? [];
-  const awaited = invites.data?.awaitedCopies ?? null;
   return (
-    <Page title={t('invites.title')} text={t('invites.text')}>
-      {closedBy === undefined || closedBy === null ? null : (
-        <Alert color="orange" icon={<Icon name="info" />} title={t(CLOSED[closedBy].title)}>
-          <Text size="sm">{t(CLOSED[closedBy].text)}</Text>
-          {closedBy === 'no-home' ? <Link to="/federation">{t('appHome.goTo')}</Link> : null}
-        </Alert>
-      )}
-      {awaited === null ? null : (
-        <Alert color="orange" icon={<Icon name="warning" />} title={t('invites.awaited')}>
-          <Text size="sm">{t('invites.awaitedText', { more: awaited.more, names: awaited.lacking.join(', ') })}</Text>
-          <Link to="/share-files">{t('invites.awaitedLink')}</Link>
-        </Alert>
-      )}
-      {mayChange && closedBy === null ? (
+    <Page title={t('invites.title')} text={t('invites.text')} aside={<BackToMembers />}>
+      {notices}
+      {mayInvite ? (
         <SectionCard title={t('invites.new')}>
           <InviteForm onMade={setMade} />
         </SectionCard>

@@ -1,0 +1,95 @@
+import { Alert, Text } from '@mantine/core';
+import type { MemberView } from '@wardkeep/operator';
+import { formatPhoneNumber } from '@wardkeep/protocol/internal/phone-number';
+import { Icon, readableBirthDate } from '@wardkeep/ui';
+import { useTranslation } from 'react-i18next';
+import { nameOf } from '../member-facts.js';
+import { Paged } from '../pager.js';
+import type { ListedPerson, RowFault } from './read-list.js';
+import '../members.css';
+
+/** A person of the list, with the member who has her name and date of birth, if there is one. */
+export type ComparedPerson = ListedPerson & { readonly known: MemberView | undefined };
+
+const COLUMNS = ['name', 'birth', 'phone', 'line'];
+/** A cell that is no name, date or number may be a whole page of text. */
+const QUOTED = 60;
+
+export function FaultList({ faults }: { readonly faults: readonly RowFault[] }): React.JSX.Element | null {
+  const { t } = useTranslation();
+  return faults.length === 0 ? null : (
+    <Alert color="orange" icon={<Icon name="warning" />} title={t('memberList.list.faults', { count: faults.length })}>
+      <Text size="sm" mb="xs">
+        {t('memberList.list.faultsText')}
+      </Text>
+      <Paged items={faults}>
+        {(shown) => (
+          <ul className="admin-list" style={{ overflowWrap: 'anywhere' }} translate="no">
+            {shown.map(({ line, name, cause, cell, firstLine }) => (
+              <li key={line}>
+                <strong>
+                  {t(name === '' ? 'memberList.list.line' : 'memberList.list.lineOf', {
+                    line,
+                    name: name.slice(0, QUOTED),
+                  })}
+                </strong>{' '}
+                {t(`memberList.fault.${cause}`, { cell: cell.slice(0, QUOTED), firstLine })}
+              </li>
+            ))}
+          </ul>
+        )}
+      </Paged>
+    </Alert>
+  );
+}
+
+function PersonRow({ person }: { readonly person: ComparedPerson }): React.JSX.Element {
+  const { t } = useTranslation();
+  const { identity, phone, known } = person;
+  const kept = known?.phone ?? phone;
+  return (
+    <tr>
+      <td>
+        <Text fw={650} translate="no">
+          <bdi>{nameOf(identity)}</bdi>
+        </Text>
+        {known === undefined ? null : <Text size="sm">{t('memberList.list.known')}</Text>}
+      </td>
+      <td data-label={t('memberList.columns.birth')}>{readableBirthDate(identity.dateOfBirth)}</td>
+      <td data-label={t('memberList.columns.phone')}>
+        {kept === null ? t('memberList.noPhone') : formatPhoneNumber(kept)}
+        {phone === null || phone === kept ? null : (
+          <Text size="sm">{t('memberList.list.otherPhone', { number: formatPhoneNumber(phone) })}</Text>
+        )}
+      </td>
+      <td data-label={t('memberList.columns.line')}>{person.line}</td>
+    </tr>
+  );
+}
+
+/** The people as they were understood: months in words, and numbers with their country code. */
+export function PeopleTable({ people }: { readonly people: readonly ComparedPerson[] }): React.JSX.Element {
+  const { t } = useTranslation();
+  return (
+    <Paged items={people}>
+      {(shown) => (
+        <table className="admin-cases admin-members" aria-label={t('memberList.list.people')}>
+          <thead>
+            <tr>
+              {COLUMNS.map((column) => (
+                <th key={column} scope="col">
+                  {t(`memberList.columns.${column}`)}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {shown.map((person) => (
+              <PersonRow key={person.line} person={person} />
+            ))}
+          </tbody>
+        </table>
+      )}
+    </Paged>
+  );
+}
