@@ -35,6 +35,9 @@ const press = (name: string): Promise<void> => page.getByRole('button', { name, 
 const slipOf = (name: string): Locator => page.getByRole('article', { name: `Slip for ${name}` });
 const listed = async (): Promise<unknown[]> => (await federation.at(1).get('/admin/v1/member-list')).members;
 
+const readLinks = async (): Promise<Map<string, string>> =>
+  new Map((await steps.readSlips(page)).map(({ name, link }) => [name, link]));
+
 async function upload(name: string, buffer: Buffer): Promise<void> {
   const [chooser] = await Promise.all([page.waitForEvent('filechooser'), press('Choose a CSV file')]);
   await chooser.setFiles({ name, mimeType: 'application/octet-stream', buffer });
@@ -111,7 +114,7 @@ describe('when a guardian pastes a list', () => {
     await press('Try again');
     await expect(slipOf('सीता शर्मा')).toBeVisible();
     await page.reload();
-    links = await steps.readSlips(page);
+    links = await readLinks();
     expect([links.size, links.get('Amina Okello')]).toEqual([5, first]);
     expect(parsePaperCode(first)).toMatchObject({ kind: 'slip', owner: AMINA, phone: '+254712345678' });
     await sees('2 lines of your list were left out');
@@ -145,7 +148,7 @@ describe('when a guardian pastes a list', () => {
     await press('Check the list');
     await sees('1 is already a member.');
     await press('Invite 1 person');
-    expect((await steps.readSlips(page)).get('Amina Okello')).toBe(links.get('Amina Okello'));
+    expect((await readLinks()).get('Amina Okello')).toBe(links.get('Amina Okello'));
     expect(await listed()).toHaveLength(6);
     expect(await page.evaluate(() => JSON.stringify(sessionStorage))).not.toContain('Otieno');
   });
@@ -195,7 +198,7 @@ describe('one member', () => {
     await reviewer.look(page, 'members-one');
     await page.getByLabel('Country of the phone number').selectOption('Kenya');
     await press('Make the slip');
-    links = await steps.readSlips(page);
+    links = await readLinks();
     expect(parsePaperCode(links.get('Ruth Wafula')!).phone).toBe('+254712000444');
   });
 

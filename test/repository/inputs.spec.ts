@@ -94,6 +94,10 @@ const KINDS: Readonly<Record<string, Kind>> = {
     marks: /\/transliterate-word\.js|\/name-words\.js/,
     parts: [`${PROTOCOL}/encryption/identity/`],
   },
+  'Lists of members': {
+    marks: /\bPapa\.parse\b/,
+    parts: ['apps/admin/src/modules/members/list/table.ts'],
+  },
   'Memorable information and phrases': {
     marks: /\b(?:foldCompatibilityCase|dropTypedExtras)\(/,
     parts: [`${PROTOCOL}/encryption/memorable/`],

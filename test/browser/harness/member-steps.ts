@@ -13,6 +13,12 @@ export interface MemberRow {
   readonly canBeWarned: boolean;
 }
 
+export interface SlipLink {
+  /** Given names first. */
+  readonly name: string;
+  readonly link: string;
+}
+
 /** Goes to the table from any screen of the admin app, and loads it anew. */
 export async function openMembers(page: Page): Promise<void> {
   await page.goto(page.url().replace(/#.*|$/, '#/members'));
@@ -57,27 +63,27 @@ export function copySlipLink(slip: Locator): Promise<string> {
   );
 }
 
-/** Waits for the slips of the page “Slips”, and returns the link of each by its name. */
-export async function readSlips(page: Page): Promise<Map<string, string>> {
-  const read = async (): Promise<[string, string][]> => {
+/** Waits for the slips of the page “Slips”, and returns them in their order. */
+export function readSlips(page: Page): Promise<SlipLink[]> {
+  const read = async (): Promise<SlipLink[]> => {
     // Each slip may take the node a second, so each gets the whole time limit.
     const [ready, slips] = [page.getByText(/slips? (is|are) ready/), page.getByRole('article')];
     for (let at = 0; !(await ready.isVisible()); at += 1) await slips.nth(at).or(ready).first().waitFor();
-    const links: [string, string][] = [];
+    const links: SlipLink[] = [];
     for (const slip of await slips.all())
-      links.push([await slip.getByRole('heading').innerText(), await copySlipLink(slip)]);
+      links.push({ name: await slip.getByRole('heading').innerText(), link: await copySlipLink(slip) });
     return links;
   };
-  return new Map(await readPages(page, read));
+  return readPages(page, read);
 }
 
 /**
  * Invites the people of a list that raises no question, as one with a header, ISO dates and numbers with a country code.
  *
  * @param page - of an admin, on any screen
- * @returns the link of each slip by its name, given names first
+ * @returns the slips in the order of the list, without those of members who are already protected
  */
-export async function inviteMembers(page: Page, list: string): Promise<Map<string, string>> {
+export async function inviteMembers(page: Page, list: string): Promise<SlipLink[]> {
   await pasteMembers(page, list);
   await page.getByRole('button', { name: /^Invite \d+ (person|people)$/ }).click();
   return readSlips(page);

@@ -1,4 +1,5 @@
 import { Button, Group, Text } from '@mantine/core';
+import type { MemberView } from '@wardkeep/operator';
 import { ErrorNotice, Page } from '@wardkeep/ui';
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -10,9 +11,9 @@ import { useShowSlips } from '../slips/slip-choice.js';
 import { AddPeople } from './add-people.js';
 import { type ListDraft, useListDraft } from './list-draft.js';
 import { ListInput } from './list-input.js';
-import { FaultList, PeopleTable } from './list-preview.js';
+import { FaultList, NamesakeNotice, PeopleTable } from './list-preview.js';
 import { ListQuestions } from './list-questions.js';
-import { type MemberList, personKey, readMemberList } from './read-list.js';
+import { findSamePerson, type MemberList, personKey, readMemberList } from './read-list.js';
 
 /** The people of a settled list beside this guardian's members, and the button that invites them. */
 function ListPeople(props: { readonly list: MemberList; readonly onAllAdded: () => void }): React.JSX.Element {
@@ -22,8 +23,20 @@ function ListPeople(props: { readonly list: MemberList; readonly onAllAdded: () 
   const { data, error, isPending } = useAdminQuery('memberList');
   const people = useMemo(() => {
     const now = Date.now();
-    const members = new Map(data?.members.map((member) => [personKey(member.identity, now), member]));
-    return list.people.map((person) => ({ ...person, known: members.get(personKey(person.identity, now)) }));
+    const members = new Map<string, MemberView[]>();
+    for (const member of data?.members ?? []) {
+      const key = personKey(member.identity, now);
+      members.set(key, [...(members.get(key) ?? []), member]);
+    }
+    return list.people.map((person) => {
+      const namesakes = members.get(personKey(person.identity, now)) ?? [];
+      const known = findSamePerson(namesakes, person.phone);
+      return {
+        ...person,
+        known,
+        isNamesake: known === undefined && (namesakes.length > 0 || person.hasNamesake === true),
+      };
+    });
   }, [list, data]);
   const known = people.filter((person) => person.known !== undefined).length;
   const finish = (memberIds: string[], refused: number): void => {
@@ -41,6 +54,7 @@ function ListPeople(props: { readonly list: MemberList; readonly onAllAdded: () 
             {t('memberList.list.found', { count: people.length })}{' '}
             {known === 0 ? null : t('memberList.list.foundKnown', { count: known })}
           </Text>
+          <NamesakeNotice people={people} />
           <PeopleTable people={people} />
           <AddPeople people={people} onAdded={finish} />
         </>

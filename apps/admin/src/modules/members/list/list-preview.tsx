@@ -8,8 +8,12 @@ import { Paged } from '../pager.js';
 import type { ListedPerson, RowFault } from './read-list.js';
 import '../members.css';
 
-/** A person of the list, with the member who has her name and date of birth, if there is one. */
-export type ComparedPerson = ListedPerson & { readonly known: MemberView | undefined };
+export interface ComparedPerson extends ListedPerson {
+  /** Set if she is a member already. */
+  readonly known: MemberView | undefined;
+  /** Whether she is new, although a member or an earlier line has her name and date of birth. */
+  readonly isNamesake: boolean;
+}
 
 const COLUMNS = ['name', 'birth', 'phone', 'line'];
 /** A cell that is no name, date or number may be a whole page of text. */
@@ -43,6 +47,16 @@ export function FaultList({ faults }: { readonly faults: readonly RowFault[] }):
   );
 }
 
+export function NamesakeNotice({ people }: { readonly people: readonly ComparedPerson[] }): React.JSX.Element | null {
+  const { t } = useTranslation();
+  const lines = people.filter(({ isNamesake }) => isNamesake).map(({ line }) => line);
+  return lines.length === 0 ? null : (
+    <Alert color="orange" icon={<Icon name="warning" />} title={t('memberList.list.namesakes')}>
+      {t('memberList.list.namesakesText', { count: lines.length, lines: lines.join(', ') })}
+    </Alert>
+  );
+}
+
 function PersonRow({ person }: { readonly person: ComparedPerson }): React.JSX.Element {
   const { t } = useTranslation();
   const { identity, phone, known } = person;
@@ -58,9 +72,6 @@ function PersonRow({ person }: { readonly person: ComparedPerson }): React.JSX.E
       <td data-label={t('memberList.columns.birth')}>{readableBirthDate(identity.dateOfBirth)}</td>
       <td data-label={t('memberList.columns.phone')}>
         {kept === null ? t('memberList.noPhone') : formatPhoneNumber(kept)}
-        {phone === null || phone === kept ? null : (
-          <Text size="sm">{t('memberList.list.otherPhone', { number: formatPhoneNumber(phone) })}</Text>
-        )}
       </td>
       <td data-label={t('memberList.columns.line')}>{person.line}</td>
     </tr>

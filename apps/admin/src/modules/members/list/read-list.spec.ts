@@ -195,9 +195,11 @@ describe('a bad row', () => {
     expect(birthsOf(read(text))).toEqual(['1988-03-14', '1980-01-01', '1990-01-02']);
   });
 
-  it('is not one of two namesakes, or of two people who share a phone', () => {
-    const list = read('Amina Okello,1988-03-14,0712345678\nAmina Okello,2005-01-01,0712345678');
-    expect(list.people).toHaveLength(2);
+  it('is not someone who shares a phone, nor a namesake with her own number', () => {
+    const list = read(
+      'Amina Okello,1988-01-01,0712345678\nBen Okello,1988-01-01,0712345678\nAmina Okello,1988-01-01,0722000111',
+    );
+    expect(list.people.map(({ hasNamesake }) => hasNamesake)).toEqual([undefined, undefined, true]);
   });
 });
 

@@ -30,6 +30,8 @@ export interface ListedPerson {
   readonly line: number;
   readonly identity: IdentityInput;
   readonly phone: string | null;
+  /** Set if an earlier line has her name and date of birth, but another number. */
+  readonly hasNamesake?: true;
 }
 
 export interface RowFault {
@@ -66,6 +68,16 @@ type Cells = Readonly<Record<NonNullable<ColumnRole>, string>> & { readonly line
 /** Equal for two spellings of one person. A list does not say in which language a Cyrillic name is. */
 export const personKey = ({ surname, givenNames, dateOfBirth }: IdentityInput, now: number): string =>
   normalizeIdentity({ surname, givenNames, dateOfBirth }, now).canonical;
+
+/** Which of the people with one name and date of birth has this number. Many papers say 1 January, so another number is another person. */
+export function findSamePerson<Person extends { readonly phone: string | null }>(
+  namesakes: readonly Person[],
+  phone: string | null,
+): Person | undefined {
+  return (
+    namesakes.find((each) => each.phone === phone) ?? namesakes.find((each) => each.phone === null || phone === null)
+  );
+}
 
 /** Whether roles name each part of a person, and neither a date nor a number twice. */
 export function isUsable(roles: readonly ColumnRole[]): boolean {
@@ -166,7 +178,8 @@ function readRows(
     if (!questions.has(key)) questions.set(key, question);
   };
   const reading = { answers, shownOrder: findOrder(rows), now, ask };
-  const people = new Map<string, ListedPerson>();
+  const people: ListedPerson[] = [];
+  const byKey = new Map<string, ListedPerson[]>();
   const faults: RowFault[] = [];
   for (const row of rows) {
     const read = readRow(row, reading);
@@ -177,12 +190,15 @@ function readRows(
       continue;
     }
     const key = personKey(read.identity, now);
-    const first = people.get(key);
-    if (first === undefined) people.set(key, read);
-    else faults.push({ ...place, cause: 'duplicate', cell: place.name, firstLine: first.line });
+    const namesakes = byKey.get(key) ?? [];
+    const first = findSamePerson(namesakes, read.phone);
+    if (first === undefined) {
+      people.push({ ...read, ...(namesakes.length > 0 && { hasNamesake: true }) });
+      byKey.set(key, [...namesakes, read]);
+    } else faults.push({ ...place, cause: 'duplicate', cell: place.name, firstLine: first.line });
   }
-  const isSettled = people.size + faults.length === rows.length;
-  return { questions: [...questions.values()], isSettled, people: [...people.values()], faults };
+  const isSettled = people.length + faults.length === rows.length;
+  return { questions: [...questions.values()], isSettled, people, faults };
 }
 
 /** @param now - milliseconds since 1970 */

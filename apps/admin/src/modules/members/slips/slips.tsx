@@ -1,5 +1,6 @@
 import { Group } from '@mantine/core';
 import type { MemberView, SlipView } from '@wardkeep/operator';
+import { formatPhoneNumber } from '@wardkeep/protocol/internal/phone-number';
 import { CopyText, markPaper, QrCode, readableBirthDate, useFormat } from '@wardkeep/ui';
 import { memo } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -31,7 +32,10 @@ const Slip = memo(function Slip({ member, slip }: MemberSlip): React.JSX.Element
         <QrCode text={slip.link} label={t('memberList.slip.qr', { name })} />
         <div>
           <h2 dir="auto">{name}</h2>
-          <p>{t('memberList.slip.born', { date: readableBirthDate(member.identity.dateOfBirth) })}</p>
+          <p>
+            {t('memberList.slip.born', { date: readableBirthDate(member.identity.dateOfBirth) })}
+            {member.phone === null ? '' : ` · ${formatPhoneNumber(member.phone)}`}
+          </p>
           <p>
             <strong>{t(`memberList.slip.purpose.${purpose}`, { federation })}</strong>
           </p>
