@@ -169,7 +169,7 @@ describe('a bad row', () => {
         'OKELLO amina,14 March 1988,',
         ',1990-01-01,',
         'Jos? Mu?oz,1975-02-01,',
-        '=1+1,1975-02-01,',
+        'Eva Gil [no. 32],1975-02-01,',
         'Paz, Ana,1990-01-02,paid',
         'Ben Otieno,1980-01-01,',
       ].join('\n'),

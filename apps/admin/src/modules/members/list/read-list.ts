@@ -134,6 +134,8 @@ function readBirth({ line, birth: cell }: Cells, { answers, shownOrder, now, ask
 
 function findIdentityFault(identity: IdentityInput, row: Cells, now: number): Fault | null {
   const name = `${row.names} ${row.surname}`.trim();
+  // Normalisation ignores whatever is in brackets, but the slip would show it.
+  if (/\d/.test(name)) return { cause: 'name-invalid', cell: name };
   let cause: Fault['cause'] = 'name-damaged';
   try {
     requireWholeName(identity);
