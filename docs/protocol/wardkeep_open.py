@@ -1040,6 +1040,7 @@ class ShareFile:
     threshold: int
     created_at: int
     storage_key: bytes = b""
+    names: list[str] = field(default_factory=list)  # The canonical identities that were looked up.
     rows: dict[str, Json] = field(default_factory=dict)
     renewals: dict[str, int] = field(default_factory=dict)
     overrides: list[Json] = field(default_factory=list)
@@ -1063,8 +1064,8 @@ def read_share_file(path: str, keys: Keys, identity: Json) -> ShareFile:
     require(keys.fingerprint in (None, fingerprint), "SHARE_FILE_FORGED")
     say(f"{path}: made {format_time(file.created_at)} by {header['guardian']} of {place['federation']}; epoch "
         f"{file.epoch}, which needs {file.threshold} guardians{'; matches its rescue sheet' * bool(keys.fingerprint)}")
-    names = [normalize_identity(identity, early=True)] if file.early else spellings(identity)
-    lookup_ids = (argon2id(name.encode(), federation_id, 65536, 3, 4, 32) for name in names)
+    file.names = [normalize_identity(identity, early=True)] if file.early else spellings(identity)
+    lookup_ids = (argon2id(name.encode(), federation_id, 65536, 3, 4, 32) for name in file.names)
     tags = {hmac.digest(hkdf(root_key, b"", "wardkeep/1/root/lookup"), each, "sha256") for each in lookup_ids}
     key_row: Json = {}
     for name, row in read_rows(lines):
@@ -1215,17 +1216,23 @@ def parse_kdf(kdf: Json) -> tuple[int, int, int]:
     return kdf["memoryKib"], kdf["passes"], kdf["parallelism"]
 
 
-def unlock(lock: Json, path: str, oprf_key: int, early: bool, ask_words: Callable[[], str]) -> bytes:
+WORDLESS = ("name", "quorum")
+
+
+def unlock(lock: Json, path: str, oprf_key: int, file: ShareFile, ask_words: Callable[[], str]) -> bytes:
     """Returns seed || rwd for the words that yield the path's claim key."""
-    salt = unbase64(lock["salt"])
+    salt, early = unbase64(lock["salt"]), file.early
     with failing_as("BACKUP_UNSUPPORTED"):
-        check(lock["unlock"] in ("memorable", "phrase", "quorum"))
+        check(lock["unlock"] in ("memorable", "phrase", *WORDLESS))
         check(lock["normalization"] == ("memorable-1" if early else "memorable-2"))
         costs = parse_kdf(lock["kdf"])
-    entered = "wardkeep/1/quorum" if lock["unlock"] == "quorum" else ask_words()
-    require(entered, "MEMORABLE_MISSING")
-    bare = bare_words(entered) if lock["unlock"] == "phrase" and not early else None
-    for words in filter(None, (bare, entered)):
+    if lock["unlock"] in WORDLESS:
+        texts = file.names if lock["unlock"] == "name" else ["wardkeep/1/quorum"]
+    else:
+        require(entered := ask_words(), "MEMORABLE_MISSING")
+        bare = bare_words(entered) if lock["unlock"] == "phrase" and not early else None
+        texts = [text for text in (bare, entered) if text]
+    for words in texts:
         text = normalize_memorable(words, early)
         if salt.startswith(b"wkm3"):
             text = fold_further_marks(text)
@@ -1233,7 +1240,7 @@ def unlock(lock: Json, path: str, oprf_key: int, early: bool, ask_words: Callabl
         material = stretched[:32] + oprf(oprf_key, stretched[32:])
         if is_key_pair(hkdf(material, salt, f"wardkeep/1/claim-key/{path}"), unbase64(lock["claimKey"])):
             return material
-    raise OpenError("WRONG_MEMORABLE")
+    raise OpenError("BACKUP_DAMAGED" if lock["unlock"] == "name" else "WRONG_MEMORABLE")
 
 
 def get_payload(files: list[ShareFile], version: str, expected: Json) -> bytes:
@@ -1295,7 +1302,7 @@ def open_path(files: list[ShareFile], version: str, body: Json, path: str, ask_w
     holders = [file for file in files if version in file.sealed_parts]
     epoch, k, s, encrypted_key = combine_shares(holders, version, body, path)
     lock = header["paths"][path]
-    material, salt = unlock(lock, path, k, files[0].early, ask_words), unbase64(lock["salt"])
+    material, salt = unlock(lock, path, k, files[0], ask_words), unbase64(lock["salt"])
     core = {name: body[name] for name in ("header", "encryptedKeyDigests", "payload")}
     mac = hmac.digest(hkdf(material, salt, f"wardkeep/1/manifest-key/{path}"),
                       b"wardkeep/1/manifest-mac\n" + canonical(federation | {"core": core}), "sha256")
@@ -1327,18 +1334,19 @@ def open_versions(files: list[ShareFile], ask_words: Callable[[], str]) -> tuple
                  if other["backupId"] == backup and not (about["unfinished"] or other["unfinished"])
                  and all(caution["reason"] != "disputed" for caution in other["cautions"])]
         is_replaced = newer and not files[0].early
-        if is_replaced and any(other["unlock"] != "quorum" for other in newer):
+        if is_replaced and any(other["unlock"] not in WORDLESS for other in newer):
             continue
         try:
             with failing_as("BACKUP_DAMAGED"):
                 locks = body["header"]["paths"]
                 paths = [path for path in ("recovery", "inheritance") if locks.get(path)]
-                worded = [path for path in paths if locks[path]["unlock"] != "quorum"]
-                if is_replaced and not (worded and ask_words()):
+                worded = [path for path in paths if locks[path]["unlock"] not in WORDLESS]
+                wordless = [path for path in paths
+                            if path not in worded and (locks[path]["unlock"] == "name" or not is_replaced)]
+                if is_replaced and not (wordless or (worded and ask_words())):
                     continue
-                wordless = [] if is_replaced else [path for path in paths if path not in worded]
                 result = open_version(files, version, body, worded + wordless, ask_words)
-            if is_replaced or all(bytes_of(result) != bytes_of(other) for other in newer):
+            if (is_replaced and worded) or all(bytes_of(result) != bytes_of(other) for other in newer):
                 opened.append(about | result)
         except OpenError as error:
             if not (is_replaced and error.code == "WRONG_MEMORABLE"):
@@ -1549,7 +1557,7 @@ def write_secrets(backups: list[Json], folder: Path) -> None:
         say(f"Opened {describe(backup)}" + (f": {backup['name']}" if backup["name"] else ""))
         if backup["unfinished"]:
             say("  The owner had not finished saving this version when the files were made, and may have abandoned it.")
-        if backup["unlock"] == "quorum":
+        if backup["unlock"] in WORDLESS:
             say("  It needed no words, so anyone could have made it in the owner's name. Treat instructions with care.")
         for caution in backup["cautions"]:
             say(f"  CAUTION: {CAUTIONS[caution['reason']]} Shown by: {', '.join(caution['files'])}")

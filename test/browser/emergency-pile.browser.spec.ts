@@ -91,7 +91,6 @@ it('the offline page asks for the sheets, opens what combines and says what came
     await page.getByLabel('Surname').fill(owner.identity.surname);
     await page.getByLabel('Given names').fill(owner.identity.givenNames);
     await page.getByLabel('Date of birth').fill(owner.identity.dateOfBirth);
-    await page.getByLabel("Owner's memorable information").fill(owner.memorable);
     await addSheet(sheets[0]!);
     await addSheet(sheets[1]!.slice(0, -9));
     await expect(page.getByText('The rescue sheet is incomplete or mistyped')).toBeVisible();
@@ -99,6 +98,8 @@ it('the offline page asks for the sheets, opens what combines and says what came
     await expect(page.getByText('Add the sheet that its guardian had')).toBeVisible();
     await reviewer.look(page, 'emergency-sheets');
     for (const sheet of sheets) await addSheet(sheet);
+    await page.getByRole('button', { name: 'Open backup' }).click();
+    await page.getByLabel("Owner's memorable information").fill(owner.memorable);
     await page.getByRole('button', { name: 'Open backup' }).click();
     for (const text of [REPLACED, DELETED, 'Left out. The file is not a share file.'])
       await expect(page.getByText(text)).toBeVisible();

@@ -136,6 +136,7 @@ it('shows the renewed backup as a wallet on the emergency page', async () => {
   await page.getByLabel('Surname').fill(identity.surname);
   await page.getByLabel('Given names').fill(identity.givenNames);
   await page.getByLabel('Date of birth').fill(identity.dateOfBirth);
+  await press('Open backup');
   await page.getByLabel("Owner's memorable information").fill(memorable);
   await press('Open backup');
   await expectWallet('emergency');

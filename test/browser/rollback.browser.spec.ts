@@ -251,11 +251,13 @@ describe('when the offline emergency page is used', () => {
     await page.getByLabel('Given names').fill(owner.identity.givenNames);
     await page.getByLabel('Date of birth').fill(owner.identity.dateOfBirth);
     const typed = page.getByLabel("Owner's memorable information");
-    await typed.fill('something else entirely');
     const photo = { name: 'photo.wkshare', mimeType: 'image/png', buffer: Buffer.alloc(100) };
     await page.locator('input[type=file]').setInputFiles([photo]);
     await expect(page.getByText(photo.name)).toBeVisible();
     await page.getByRole('button', { name: 'Open backup' }).click();
+    await typed.fill('something else entirely');
+    await page.getByRole('button', { name: 'Open backup' }).click();
+    await expect(page.getByText('These words open none of')).toBeVisible();
     await expect(page.getByText('Left out. The file is not a share file.')).toBeVisible();
     await page.getByRole('button', { name: 'Remove' }).last().click();
     await page.getByRole('button', { name: 'Open backup' }).click();

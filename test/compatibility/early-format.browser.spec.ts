@@ -32,7 +32,8 @@ describe('the early format in a browser', () => {
     await page.getByLabel('Surname').fill(OWNERS.testator.surname);
     await page.getByLabel('Given names').fill(OWNERS.testator.givenNames);
     await page.getByLabel('Date of birth').fill(OWNERS.testator.dateOfBirth);
-    await page.getByLabel("Owner's memorable information").fill('words of the owner');
+    await page.getByRole('button', { name: 'Open backup' }).click();
+    await page.getByLabel("Owner's memorable information").fill('words of the owner', { timeout: 100_000 });
     await page.getByRole('button', { name: 'Open backup' }).click();
     const [download] = await Promise.all([
       page.waitForEvent('download', { timeout: 100_000 }),

@@ -16,6 +16,7 @@ import {
 } from '@wardkeep/protocol/internal';
 import { buildFederation, reshare, type TestFederation } from '@wardkeep/testing';
 import { IDENTITY, MEMORABLE, sealFor } from '../../libs/client/src/claimant/recovery/releasing-nodes.fixture.js';
+import { sealByName } from '../../libs/client/src/emergency/sealed-by-name.fixture.js';
 import { heldBy, root, shareFileOf, table } from '../../libs/client/src/emergency/share-files.fixture.js';
 import { useRealArgon2 } from '../browser/harness/real-argon2.js';
 import { frozenExport } from '../compatibility/early-format/fixture.js';
@@ -189,6 +190,15 @@ describeWith(['python3'], 'a pile of files', () => {
       const openWith = (memorable: string | null) => open([file(1, held), file(2, held)], { memorable });
       for (const typed of [MEMORABLE, 'for my heirs']) expect(await openWith(typed)).toEqual(['2', '1']);
       expect(await openWith(null)).toEqual(['2']);
+    });
+
+    it('opens each different version that is locked by her name, and an earlier one with her words', async () => {
+      const all = [await sealFor(federation)];
+      for (const secret of ['hers', 'hers', 'his']) all.push(await sealByName(federation, secret, all.at(-1)));
+      const held = await Promise.all(all.map((each, day) => heldBy(federation, each, day)));
+      const openWith = (memorable: string | null) => open([file(1, held), file(2, held)], { memorable });
+      expect(await openWith(null)).toEqual(['4', '3']);
+      expect(await openWith(MEMORABLE)).toEqual(['4', '3', '1']);
     });
 
     it('finds the sheet of each copy, scanned or typed with lookalikes', async () => {

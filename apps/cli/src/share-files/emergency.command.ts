@@ -37,7 +37,7 @@ const OPTIONS = {
     "text files with one guardian's rescue sheet each, in any order (- for stdin; prompts if omitted)",
   '--passphrase-file <file...>': 'files with one passphrase each, in any order (- for stdin; prompts if omitted)',
   '--identity-file <file>': "the owner's identity (- for stdin; prompts if omitted)",
-  '--memorable-file <file>': "the owner's memorable information, or the heirs' phrase (prompts if omitted)",
+  '--memorable-file <file>': "the owner's memorable information, or the heirs' phrase (prompts if a backup has one)",
   '--out <file>': 'new file for the secret (further secrets get a numeric suffix), or an existing folder',
 } as const;
 
@@ -153,7 +153,8 @@ export function addEmergencyCommands(program: Command, session: Session): void {
       try {
         const pile = await collectPile(options, terminal);
         const identity = await readStoredIdentity(identityFile, terminal, 'the owner');
-        const memorable = await readWords(memorableFile, terminal);
+        const ask = () => readWords(memorableFile, terminal);
+        const memorable = memorableFile === undefined ? ask : await ask();
         return await writeBackups(await recover({ ...pile, identity, memorable }, terminal), outputs);
       } finally {
         await outputs.release();

@@ -52,7 +52,11 @@ const PIECE_BYTES = 1024 * 1024;
 const CAUTIONS = ['isUnfinished', 'isUnauthenticated'] as const;
 
 /** The decrypted backups, and the number that stayed closed. Wipes the secrets on unmount. */
-function FoundBackups(props: { readonly found: EmergencyFindings; readonly onAgain: () => void }): React.JSX.Element {
+function FoundBackups(props: {
+  readonly found: EmergencyFindings;
+  readonly hasWords: boolean;
+  readonly onAgain: () => void;
+}): React.JSX.Element {
   const { t } = useTranslation('emergency');
   const format = useFormat();
   const { backups, unopened, incomplete, faults, files = [] } = props.found;
@@ -119,7 +123,7 @@ function FoundBackups(props: { readonly found: EmergencyFindings; readonly onAga
       )}
       <div>
         <Button variant="default" onClick={props.onAgain}>
-          {t('again')}
+          {t(props.hasWords ? 'again' : 'back')}
         </Button>
       </div>
       <FileReports files={files} />
@@ -141,9 +145,21 @@ export function EmergencyPage(): React.JSX.Element {
   const [reports, setReports] = useState<readonly ShareFileReport[]>([]);
   const [person, setPerson] = useState(NOBODY);
   const [memorable, setMemorable] = useState('');
+  // The field appears once a backup turns out to have words. The recovery waits for `resume` meanwhile.
+  const [needsWords, setNeedsWords] = useState(false);
+  const [paused, setPaused] = useState<{ readonly resume: (words: string | null) => void } | null>(null);
   const [isWorking, setWorking] = useState(false);
   const [error, setError] = useState<unknown>(null);
   const [found, setFound] = useState<EmergencyFindings | null>(null);
+
+  const typed = memorable === '' ? null : memorable;
+  const askWords = async (): Promise<string | null> => {
+    setNeedsWords(true);
+    const words = await new Promise<string | null>((resume) => setPaused({ resume }));
+    setPaused(null);
+    await painted();
+    return words;
+  };
 
   const recover = async (identity: Person['identity']): Promise<void> => {
     setError(null);
@@ -154,10 +170,9 @@ export function EmergencyPage(): React.JSX.Element {
       const read = shares.map(({ file, passphrase }) => {
         return { name: file.name, file: fileChunks(file), passphrase: passphrase === '' ? null : passphrase };
       });
-      const typed = memorable === '' ? null : memorable;
       const onFile = (report: ShareFileReport): void => setReports((known) => [...known, report]);
       const pile = { shares: read, sheets: sheets.map(({ text }) => text), onFile };
-      setFound(await recoverFromShares({ ...pile, identity, memorable: typed }, Date.now()));
+      setFound(await recoverFromShares({ ...pile, identity, memorable: needsWords ? typed : askWords }, Date.now()));
     } catch (thrown) {
       setError(thrown);
     } finally {
@@ -165,7 +180,36 @@ export function EmergencyPage(): React.JSX.Element {
     }
   };
 
-  if (found !== null) return <FoundBackups found={found} onAgain={() => setFound(null)} />;
+  if (found !== null) return <FoundBackups found={found} hasWords={needsWords} onAgain={() => setFound(null)} />;
+  const wordsField = (
+    <PasswordInput
+      label={t('words')}
+      description={t('wordsText')}
+      autoComplete="off"
+      autoFocus={paused !== null}
+      value={memorable}
+      onChange={(event) => setMemorable(event.currentTarget.value)}
+    />
+  );
+  if (paused !== null)
+    return (
+      <Page title={t('title')} text={t('needsWords')}>
+        <form
+          onSubmit={(event) => {
+            event.preventDefault();
+            paused.resume(typed);
+          }}
+        >
+          <Stack>
+            {wordsField}
+            <div>
+              <Button type="submit">{t('open')}</Button>
+            </div>
+          </Stack>
+        </form>
+        <FileReports files={reports} />
+      </Page>
+    );
   return (
     <Page title={t('title')} text={t('text')}>
       <Alert color="yellow" icon={<Icon name="warning" />} title={t('offlineTitle')}>
@@ -182,13 +226,7 @@ export function EmergencyPage(): React.JSX.Element {
           if (!isWorking) void recover(identity);
         }}
       >
-        <PasswordInput
-          label={t('words')}
-          description={t('wordsText')}
-          autoComplete="off"
-          value={memorable}
-          onChange={(event) => setMemorable(event.currentTarget.value)}
-        />
+        {needsWords ? wordsField : null}
         <ErrorNotice error={error} ownMessages="emergency">
           {error instanceof ShareFileError ? (
             <Text size="sm">{t('inFile', { name: error.file })}</Text>

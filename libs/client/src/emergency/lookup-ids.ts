@@ -4,6 +4,7 @@ import { earlyLookupIds } from '@wardkeep/protocol/internal/early-format';
 import {
   lookupId,
   normalizeIdentity,
+  type CanonicalIdentity,
   type IdentityInput,
   type LookupId,
   otherSpellings,
@@ -16,13 +17,16 @@ export interface LookupIds {
   readonly early: ReturnType<typeof earlyLookupIds>;
 }
 
+/** The canonical forms of the name as typed, and of its other spellings. */
+export const canonicalNamesOf = (identity: IdentityInput, now: number): CanonicalIdentity[] =>
+  [identity, ...otherSpellings(identity, now)].map((name) => normalizeIdentity(name, now).canonical);
+
 /** Each format has its own normaliser, which runs only when a file of that format is read. */
 export function lookupIdsOf(identity: IdentityInput, now: number): LookupIds {
   const known = new Map<string, Promise<LookupId[]>>();
   const derive = async (federationId: string): Promise<LookupId[]> => {
     const ids: LookupId[] = [];
-    for (const name of [identity, ...otherSpellings(identity, now)])
-      ids.push(await lookupId(normalizeIdentity(name, now).canonical, decodeBase64url(federationId)));
+    for (const name of canonicalNamesOf(identity, now)) ids.push(await lookupId(name, decodeBase64url(federationId)));
     return ids;
   };
   const current = async (federationId: string): Promise<LookupId[]> => {

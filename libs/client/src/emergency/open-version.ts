@@ -8,17 +8,16 @@ import {
   equalBytes,
   evaluateWhole,
   type ScalarBytes,
-  type SecretBytes,
 } from '@wardkeep/crypto/internal';
 import {
   combineReleaseParts,
   derivePathKeys,
   isProtocolError,
+  isWordless,
   normalizeMemorable,
   openBackup,
   openHeldParts,
   ProtocolError,
-  QUORUM_PHRASE,
   requireParts,
   requirePayload,
   stretchMemorable,
@@ -82,17 +81,14 @@ export const isUnfinished = ({ held }: Candidate): boolean => held.every(({ vers
 /**
  * Verifies every part against the owner's signed commitments and decrypts the version.
  *
- * @param typed - the memorable information; null if none was given
- * @returns null if the memorable information is wrong for this path
- * @throws InputError MEMORABLE_MISSING, SHARE_UNFIT, BACKUP_DAMAGED; ProtocolError as `normalizeMemorable` and
+ * @param text - the memorable information, or what stands in for it
+ * @returns null if the text is wrong for this path
+ * @throws InputError SHARE_UNFIT, BACKUP_DAMAGED; ProtocolError as `normalizeMemorable` and
  *   `openBackup`
  */
-export async function openVersion(
-  candidate: Attempt,
-  typed: string | null,
-): Promise<Omit<EmergencySecrets, 'newer'> | null> {
+export async function openVersion(candidate: Attempt, text: string): Promise<Omit<EmergencySecrets, 'newer'> | null> {
   const { manifest, path, header } = candidate;
-  const stretched = await stretchMemorable(memorableFor(header, typed), decodeBase64url(header.salt), header.kdf);
+  const stretched = await stretchMemorable(normalizeMemorable(text), decodeBase64url(header.salt), header.kdf);
   const verified = candidate.held.map(({ share, version }) => verifyParts(candidate, share, version));
   try {
     const { place, used } = chooseParts(verified);
@@ -118,19 +114,12 @@ export async function openVersion(
       backupVersion: manifest.body.header.backupVersion,
       ...describeSources(candidate, place.epoch, verified),
       ...(isUnfinished(candidate) && { isUnfinished: true }),
-      ...(header.unlock === 'quorum' && { isUnauthenticated: true }),
+      ...(isWordless(header.unlock) && { isUnauthenticated: true }),
     };
   } finally {
     wipeStretched(stretched);
     for (const each of verified) if (each.fault === null) wipeParts(each.parts);
   }
-}
-
-function memorableFor({ unlock }: PathHeader, typed: string | null): SecretBytes {
-  if (unlock === 'quorum') return normalizeMemorable(QUORUM_PHRASE);
-  if (typed === null)
-    throw new InputError('MEMORABLE_MISSING', 'this backup needs memorable information or the phrase for heirs');
-  return normalizeMemorable(typed);
 }
 
 /** Checks the guess against the claim key, then the manifest against its MAC. */

@@ -1,16 +1,6 @@
 /** Offline recovery from the share files of t guardians (docs/protocol/opening.md). */
 import { cryptoReady } from '@wardkeep/crypto/internal';
-import {
-  isProtocolError,
-  normalizeIdentity,
-  parseRescueSheet,
-  pathEntries,
-  wordsFirst,
-  type IdentityInput,
-  type Path,
-  type PathHeader,
-  type RescueSheet,
-} from '@wardkeep/protocol/internal';
+import { normalizeIdentity, parseRescueSheet, type IdentityInput, type RescueSheet } from '@wardkeep/protocol/internal';
 import {
   EARLY_FORMAT_GUIDE,
   EarlyBackupError,
@@ -18,7 +8,6 @@ import {
   openEarlyBackups,
 } from '@wardkeep/protocol/internal/early-format';
 import { ClientError, InputError } from '../core/index.js';
-import { textsToTry } from '../secrets/secret-phrase.js';
 import {
   findVersions,
   incompleteAmong,
@@ -26,8 +15,9 @@ import {
   type FoundVersions,
   type IncompleteVersion,
 } from './find-versions.js';
-import { lookupIdsOf } from './lookup-ids.js';
-import { openVersion, type Candidate, type EmergencySecrets } from './open-version.js';
+import { canonicalNamesOf, lookupIdsOf } from './lookup-ids.js';
+import { openNewest, type Openers } from './open-newest.js';
+import type { EmergencySecrets } from './open-version.js';
 import { groupBy, Pile, setsOf, type ShareFileReport } from './read-pile.js';
 import { wipeShare, type AnyShare, type EarlyShare, type ShareToRead } from './read-share.js';
 
@@ -41,8 +31,11 @@ export interface EmergencyInput {
   readonly sheets?: readonly string[];
   /** The owner's identity. */
   readonly identity: IdentityInput;
-  /** The memorable information or the phrase for heirs: each backup is tried both ways. Null opens only those that need neither. */
-  readonly memorable: string | null;
+  /**
+   * The memorable information or the phrase for heirs: each backup is tried both ways. Null opens only those that need neither. A
+   * function is called once, and only if a backup has words.
+   */
+  readonly memorable: string | null | (() => Promise<string | null>);
   /** Called with each file name before it is read, then with an empty string before each decryption attempt. */
   readonly onStep?: (step: string) => void;
   /** Called after each file is read, so that its report is known even if nothing opens. */
@@ -51,7 +44,7 @@ export interface EmergencyInput {
 
 /** Result of {@link recoverFromShares}. */
 export interface EmergencyFindings {
-  /** The newest version of each backup that the input opens, then unfinished ones (in the early format, every version); never empty. */
+  /** The newest version of each backup that the input opens, earlier ones that a version without words must not hide, then unfinished ones (in the early format, every version); never empty. */
   readonly backups: readonly EmergencySecrets[];
   /** Number of this person's other backups, which need different memorable information. */
   readonly unopened: number;
@@ -109,7 +102,11 @@ export async function recoverFromShares(input: EmergencyInput, now: number): Pro
       input.onFile?.(report);
     }
     pile.requireCompleteSet();
-    const found = await openFederations(pile.shares, input);
+    const { identity, memorable, onStep } = input;
+    let asked: Promise<string | null> | undefined;
+    const words = () => (asked ??= typeof memorable === 'function' ? memorable() : Promise.resolve(memorable));
+    const opening = { words, names: () => canonicalNamesOf(identity, now), onTry: () => onStep?.('') };
+    const found = await openFederations(pile.shares, opening);
     if (found.backups.length === 0) throw found.faults[0] ?? nothingOpened(found, pile.shares);
     return { ...found, files: pile.reports };
   } finally {
@@ -118,9 +115,11 @@ export async function recoverFromShares(input: EmergencyInput, now: number): Pro
   }
 }
 
+type Opening = Openers & { readonly onTry: () => void };
+
 const isEarlyShare = (share: AnyShare): share is EarlyShare => !('membership' in share);
 
-async function openFederations(shares: readonly AnyShare[], input: EmergencyInput): Promise<EmergencyFindings> {
+async function openFederations(shares: readonly AnyShare[], input: Opening): Promise<EmergencyFindings> {
   const found: EmergencyFindings[] = [];
   const current = shares.filter((share) => 'membership' in share);
   for (const own of groupBy(current, ({ place }) => place.federationId))
@@ -134,75 +133,18 @@ async function openFederations(shares: readonly AnyShare[], input: EmergencyInpu
   };
 }
 
-interface TriedBackup {
-  /** The newest that opens, and older ones until one is undisputed and, if words were given, opens with them. */
-  readonly opened: readonly EmergencySecrets[];
-  /** The first error that prevented trying a version. */
-  readonly fault: Error | null;
-}
-
-async function openAll({ backups, faults }: FoundVersions, input: EmergencyInput): Promise<EmergencyFindings> {
+async function openAll({ backups, faults }: FoundVersions, input: Opening): Promise<EmergencyFindings> {
   const found = { backups: [] as EmergencySecrets[], unopened: 0, faults: [...faults] };
   const incomplete: IncompleteVersion[] = [];
   for (const versions of backups) {
     const complete = versions.filter((version) => missingFileCount(version) === 0);
-    const { opened, fault } = await openNewest(complete, input);
+    const { opened, fault } = await openNewest(complete, input, input.onTry);
     found.backups.push(...opened);
     if (fault !== null) found.faults.push(fault);
     if (opened.length === 0 && fault === null && complete.length > 0) found.unopened += 1;
     incomplete.push(...incompleteAmong(versions, opened.at(-1)?.backupVersion ?? null));
   }
   return { ...found, incomplete };
-}
-
-/**
- * Tries the versions of a backup, newest first. Neither a damaged version nor a thief's hides the older ones. A thief can
- * leave his to heirs without a phrase, so the words are still tried on the versions before one that opens without them.
- */
-async function openNewest(versions: readonly Candidate[], input: EmergencyInput): Promise<TriedBackup> {
-  let fault: Error | null = null;
-  const opened: EmergencySecrets[] = [];
-  let newer: EmergencySecrets['newer'] = null;
-  let needsWords = false;
-  for (const version of versions) {
-    input.onStep?.('');
-    const { header, issuedAt } = version.manifest.body;
-    const paths = wordsFirst(pathEntries(header.paths)).filter(([, { unlock }]) => !needsWords || unlock !== 'quorum');
-    const name = { backupVersion: header.backupVersion, createdAt: issuedAt };
-    const { found, error } = await tryPaths(version, paths, input.memorable);
-    fault ??= error;
-    if (found === null) {
-      if (error === null) newer ??= name;
-      continue;
-    }
-    opened.push({ ...found, newer });
-    if (found.cautions?.some(({ reason }) => reason === 'disputed') === true) continue;
-    if (found.isUnauthenticated !== true || input.memorable === null) break;
-    needsWords = true;
-    newer ??= name;
-  }
-  return { opened, fault };
-}
-
-/** Opens a version by the first path that fits. If none does, `error` is the first reason why one could not be tried. */
-async function tryPaths(
-  version: Candidate,
-  paths: readonly (readonly [Path, PathHeader])[],
-  typed: string | null,
-): Promise<{ readonly found: Awaited<ReturnType<typeof openVersion>>; readonly error: Error | null }> {
-  let first: Error | null = null;
-  for (const [path, header] of paths) {
-    try {
-      for (const text of typed === null ? [null] : textsToTry(header.unlock, typed)) {
-        const found = await openVersion({ ...version, path, header }, text);
-        if (found !== null) return { found, error: null };
-      }
-    } catch (error) {
-      if (!isProtocolError(error) && !(error instanceof InputError)) throw error;
-      first ??= error;
-    }
-  }
-  return { found: null, error: first };
 }
 
 function nothingOpened({ unopened, incomplete }: EmergencyFindings, shares: readonly AnyShare[]): Error {
@@ -234,12 +176,9 @@ function joinExports(own: readonly [EarlyShare, ...EarlyShare[]]): EarlyShare {
   return { ...own[0], name: own.map(({ name }) => name).join(', '), versions: new Map(held) };
 }
 
-async function openEarlyExports(
-  exports: readonly EarlyShare[],
-  { memorable, onStep }: EmergencyInput,
-): Promise<EmergencyFindings> {
+async function openEarlyExports(exports: readonly EarlyShare[], { words, onTry }: Opening): Promise<EmergencyFindings> {
   const joined = groupBy(exports, ({ place }) => place.index).map(joinExports);
-  const found = await openEarlyBackups(joined, { memorable, onTry: () => onStep?.('') });
+  const found = await openEarlyBackups(joined, { memorable: await words(), onTry });
   const faults = found.faults.map((fault) =>
     fault instanceof EarlyBackupError ? new InputError(fault.code, fault.message, { cause: fault }) : fault,
   );
