@@ -20,6 +20,7 @@ import { isBusyCode, UnreachableError, type StoredBackup, type JoinedFederation,
 import { closedVersionsOf, olderVersionOf } from './closed-versions.js';
 import { mailSendersOf, takeOverOf } from './findings.js';
 import { hasForgottenChange, isRecoveryForgotten } from './forgotten-change.js';
+import { isDoubted } from '../owner/doubted.js';
 import { recoveryFindingsOf } from '../owner/health/open-choice.js';
 import { findReplacement } from './replacement.js';
 import type { BackupHealth, HoldingStatus } from '../owner/health/result.js';
@@ -102,7 +103,7 @@ export function assessBackups(
       ...(isLost && { isLost, ...olderVersionOf(stored, reports, size) }),
       ...(isLost && isRecoveryForgotten(stored, reports, federation.membership) && { isRecoveryForgotten: isLost }),
       ...(isBehind && { hasForgottenChange: isBehind }),
-      ...(isKept && recoveryFindingsOf(backupId, [...responses.values()], size)),
+      ...(isKept && !isDoubted(stored) && recoveryFindingsOf(backupId, [...responses.values()], size)),
     };
     const mail = mailSendersOf(stored, responses);
     const health = { ...version, guardians, healthy: healthy.length, isUnderHeld, isRecoverable, takenOver, mail };

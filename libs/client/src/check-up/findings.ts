@@ -1,6 +1,7 @@
 /** Derives the findings of a check-up from the guardians' responses. */
 import {
   type FederationSize,
+  isWordless,
   LIMITS,
   parseGuardianIndex,
   type PathHeader,
@@ -86,8 +87,7 @@ export function findAttendedRestores(
   paths: readonly Pick<PathHeader, 'unlock' | 'guessLimit'>[],
 ): AttendedRestores | null {
   if (attended.length === 0) return null;
-  // A `quorum` path has no memorable information to guess.
-  const limits = paths.filter(({ unlock }) => unlock !== 'quorum').map(({ guessLimit }) => guessLimit);
+  const limits = paths.filter(({ unlock }) => !isWordless(unlock)).map(({ guessLimit }) => guessLimit);
   const isHarmless = attended.length <= size.tolerableLiars;
   return { guardians: attended, moreGuesses: isHarmless ? 0 : Math.max(0, ...limits) };
 }

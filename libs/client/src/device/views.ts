@@ -1,6 +1,5 @@
 /** Views of the device state for pages: plain data without secrets. */
 import {
-  parseEnvelope,
   parseEnvelopeOf,
   verificationWords,
   type BackupId,
@@ -36,6 +35,7 @@ import { finishesByItself } from '../owner/finish-enrolments.js';
 import { hasLaterRound } from '../owner/vault-share/rounds.js';
 import { unfinishedChangesIn, type UnfinishedChange } from '../owner/life-events/unfinished-changes.js';
 import { getOwnerKey, hasSideKey } from '../owner/owner-key.js';
+import { lastAttendedAt } from '../owner/signs-of-life.js';
 import { hasNameLock } from '../owner/version-locks.js';
 import { isUnopenedWill } from '../owner/unopened-will.js';
 import { lacksSpare } from '../owner/enrolment/spare.js';
@@ -101,7 +101,7 @@ export interface BackupOverview extends Readonly<Pick<StoredBackup, 'identity' |
   readonly isWill: boolean;
   /** Set if a recovery took over this will. It must be renewed before its conditions can be loosened. */
   readonly isUnopenedWill?: true;
-  /** The owner's last sign of life from this device (any statement, or the take-over), in milliseconds since 1970. */
+  /** The owner's last sign of life from this device (any attended statement, or the take-over), in milliseconds since 1970. */
   readonly signedAt: number;
   /** Time at which this device learned that the backup was released to heirs; null if it was not, or she has answered that. */
   readonly heirsSince: number | null;
@@ -305,11 +305,7 @@ function backupOverview(
 }
 
 /** A take-over dates from its key. */
-function lastSignedAt(
-  { committedAt, ownerKey, policy, recentStatements = [] }: StoredBackup,
-  { owners }: DeviceState,
-): number {
-  const sent = [policy, ...recentStatements];
-  const heldSince = owners.find(({ key }) => key === ownerKey)?.createdAt ?? 0;
-  return Math.max(committedAt, heldSince, ...sent.map((text) => parseEnvelope(text).body.issuedAt));
+function lastSignedAt(backup: StoredBackup, { owners }: DeviceState): number {
+  const heldSince = owners.find(({ key }) => key === backup.ownerKey)?.createdAt ?? 0;
+  return Math.max(heldSince, lastAttendedAt(backup));
 }

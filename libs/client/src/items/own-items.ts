@@ -10,6 +10,7 @@ import {
   type StoredBackup,
 } from '../core/index.js';
 import { haveSameOwner, mayHaveSameOwner, type ItemNames } from '../owner/life-events/same-person.js';
+import { isDoubted } from '../owner/doubted.js';
 import { getOwnerKey } from '../owner/owner-key.js';
 import { assessLacking, assessStored, type AssessedItem } from './assess-item.js';
 import { collectKeyReports, shareName, type KeyReports } from './key-reports.js';
@@ -29,7 +30,7 @@ type Named = ItemNames & Pick<StoredBackup, 'backupId'>;
  * await adoptItems(context, offered.map(({ backupId }) => backupId));
  * ```
  * @param backupIds - some of one person's items on this device, to leave out those known to be someone else's
- * @returns the items, oldest first
+ * @returns the items, oldest first. A doubted backup may not be hers, and is left out
  * @throws InputError NOT_ENROLLED if the device lacks one of `backupIds`
  */
 export async function fetchOwnItems(
@@ -41,7 +42,8 @@ export async function fetchOwnItems(
   const given = stored.filter(({ backupId }) => backupIds?.includes(backupId));
   if (given.length < new Set(backupIds).size) throw new InputError('NOT_ENROLLED', 'this device owns no such backup');
   const { keys, assessed } = await assessAll(context, state);
-  const items = assessed.map(({ item }) => item);
+  const doubted = state.backups.filter(isDoubted).map(({ backupId }) => backupId);
+  const items = assessed.map(({ item }) => item).filter(({ backupId }) => !doubted.includes(backupId));
   if (backupIds === undefined) return items;
   const now = context.clock.now();
   const isShared = (a: Named, b: Pick<Named, 'backupId'>): boolean | null =>

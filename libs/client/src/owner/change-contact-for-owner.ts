@@ -11,6 +11,7 @@ import {
 } from '@wardkeep/protocol/internal';
 import { ClientError, InputError, readState, type ClientContext, type StoredBackup } from '../core/index.js';
 import { changeOwnerContact, type ChangeOwnerContactInput } from './change-owner-contact.js';
+import { isInUse } from './doubted.js';
 import { findRenewalAtStake } from './enrolment/stored-enrolment.js';
 import { haveSameOwner, mayHaveSameOwner } from './life-events/same-person.js';
 import { keepUnchanged } from './life-events/keep-unchanged.js';
@@ -84,7 +85,7 @@ export async function changeOtherItems(
   const [state, now, former] = [await readState(context), context.clock.now(), findOwnerMail(before)];
   const changed: BackupId[] = [];
   const missed: OtherItemsReached['missed'][number][] = [];
-  for (const item of state.backups.filter((each) => each.endsAt === undefined && isWanted(each))) {
+  for (const item of state.backups.filter((each) => isInUse(each) && isWanted(each))) {
     const { backupId, federationId } = item;
     if (backupId === stored.backupId || !mayHaveSameOwner(item, stored, now)) continue;
     const plan = (await readPlan(item, getOwnerKey(state, item))) ?? EMPTY_PLAN;

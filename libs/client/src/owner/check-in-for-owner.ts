@@ -2,6 +2,7 @@
 import type { BackupId, FederationId } from '@wardkeep/protocol/internal';
 import { InputError, readState, RefusedError, type ClientContext } from '../core/index.js';
 import { requireNoDeathClaim, sendCheckIn, type CheckInResult } from './check-in.js';
+import { isInUse } from './doubted.js';
 import { haveSameOwner } from './life-events/same-person.js';
 
 /** Result of {@link checkInForOwner}. The time and the outcomes are those of the first item. */
@@ -31,7 +32,7 @@ export async function checkInForOwner(
   const others = backups
     .filter(({ backupId }) => backupIds.includes(backupId))
     .flatMap((one) => backups.filter((each) => each.federationId === one.federationId && haveSameOwner(one, each, now)))
-    .filter(({ endsAt }) => endsAt === undefined);
+    .filter(isInUse);
   const ids = [...new Set([...backupIds, ...others.map((each) => each.backupId)])];
   await requireNoDeathClaim(context, ids, federationId);
   const done = new Map<BackupId, CheckInResult>();

@@ -6,6 +6,14 @@ type Backup = Pick<StoredBackup, 'doubt'>;
 /** A planter or a thief may have chosen its seeds, its conditions, its heirs and its contact. */
 export const isDoubted = ({ doubt }: Backup): boolean => doubt !== undefined;
 
+/** Whether she has closed a doubted backup, or has said that it is not hers. */
+export const isDoubtAnswered = (backup: Pick<StoredBackup, 'doubt' | 'endsAt' | 'isDisowned'>): boolean =>
+  isDoubted(backup) && (backup.endsAt !== undefined || backup.isDisowned === true);
+
+/** The items that may lend or receive a change: neither deleted nor doubted. */
+export const isInUse = (backup: Pick<StoredBackup, 'doubt' | 'endsAt'>): boolean =>
+  backup.endsAt === undefined && !isDoubted(backup);
+
 /** @throws InputError SEED_DOUBTED */
 export function requireUndoubted(backup: Backup | undefined): void {
   if (backup !== undefined && isDoubted(backup))

@@ -116,6 +116,8 @@ export async function sealAndEnrol(
   if (joining === undefined)
     for (const [url] of federation.urls.values()) if (url !== undefined) preconnect(context.transport, url);
   const lineage = request.isRecovered === true ? {} : await lineageOf(context, request, backupId);
+  // The join stores whether the invite was her slip.
+  if (request.lock === 'name') await joining;
   let next: NextTry = { federation, numbers: { ...numbers, lineage } };
   let confirming = joining;
   // Resealing asks about claims no second time, or a new one for each attempt could keep her from saving.

@@ -46,10 +46,10 @@ export interface RehearsalRequest {
 /** Result of {@link rehearse}. */
 export interface RehearsalResult {
   /**
-   * Nothing was tested if this version's guesses are `used-up`, or if the item is for `heirs-only` and has no
-   * memorable information.
+   * Nothing was tested if this version's guesses are `used-up`, or if the item has no memorable information: it is for
+   * `heirs-only`, or `locked-by-name`.
    */
-  readonly outcome: 'right' | 'wrong' | 'used-up' | 'heirs-only';
+  readonly outcome: 'right' | 'wrong' | 'used-up' | 'heirs-only' | 'locked-by-name';
   /** Wrong rehearsals that this version still allows; 0 if nothing was tested. */
   readonly guessesLeft: number;
 }
@@ -88,6 +88,7 @@ export async function rehearseWith(
   const manifest = verifyManifest(newest.manifest, { federationId: own.federation.federationId });
   const header = manifest.body.header.paths.recovery;
   if (header === undefined) return { outcome: 'heirs-only', guessesLeft: 0 };
+  if (header.unlock === 'name') return { outcome: 'locked-by-name', guessesLeft: 0 };
   const memorable = normalizeMemorable(request.memorable);
   const stretched = await stretchMemorable(memorable, decodeBase64url(header.salt), header.kdf).finally(() =>
     memorable.wipe(),

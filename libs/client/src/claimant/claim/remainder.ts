@@ -2,7 +2,6 @@
 import { isReached } from '@wardkeep/protocol/internal';
 import { federationTime } from '../../core/clock-correction.js';
 import { readState, type ClientContext, type DeviceState, type StoredClaim } from '../../core/index.js';
-import { isDoubted } from '../../owner/doubted.js';
 import { isRenewed } from '../recovery/is-renewed.js';
 import { willsIn } from '../wills/will-status.js';
 import type { VerifiedClaimResponse } from './claim-response.js';
@@ -25,7 +24,10 @@ type Queried = Pick<QueriedClaim, 'responses' | 'backups'>;
 
 const idOf = ({ manifest }: Pick<AgreedBackup, 'manifest'>): string => manifest.body.header.backupId;
 
-/** Whether a recovery has brought something, and she has saved each backup that it took over, and renewed or deleted it unless it is doubted. */
+/**
+ * Whether a recovery has brought something, and she has saved each backup that it took over, and renewed, deleted or
+ * disowned it. So the claim can show a doubted seed again until she has moved its funds.
+ */
 export const isSettled = ({ backups }: DeviceState, claim: StoredClaim): boolean =>
   claim.takeOvers.length + (claim.wills?.stored.length ?? 0) > 0 &&
   takeOversOf(claim).every(
@@ -34,7 +36,7 @@ export const isSettled = ({ backups }: DeviceState, claim: StoredClaim): boolean
         (backup) =>
           backup.backupId === backupId &&
           backup.ownerKey === newOwnerKey &&
-          (isRenewed(backup) || isDoubted(backup) || backup.endsAt !== undefined),
+          (isRenewed(backup) || backup.isDisowned === true || backup.endsAt !== undefined),
       ) && claim.attempts.some((guess) => guess.manifestId === manifestId && guess.isSaved),
   );
 

@@ -9,7 +9,7 @@ import {
   type SeedDoubt,
 } from '@wardkeep/protocol/internal';
 import type { DeviceState, Dispute, StoredClaim } from '../../core/index.js';
-import { isDoubted } from '../../owner/doubted.js';
+import { isDoubtAnswered } from '../../owner/doubted.js';
 import type { ClaimedWill } from '../wills/will-status.js';
 import type { ClaimSummary } from './claim-summary.js';
 import { isRecovery, takeOversOf, uninstalledKeys } from './erased-secrets.js';
@@ -35,7 +35,7 @@ export interface RestoreItem {
   readonly dispute?: Dispute;
   /** Set if someone else may have chosen its seeds. It is opened only if she chooses it, and never rotated. */
   readonly doubt?: SeedDoubt;
-  /** Whether it is restored, rotated unless doubted, and saved, so that there is no reason to open it again. */
+  /** Whether it is restored, rotated and saved, so that there is no reason to open it again. For a doubted one, `answerDoubt` stands for the rotation. */
   readonly isFinished: boolean;
   readonly releasableAt: number | null;
   /** After this time it needs a new claim. Absent while approvals are missing. */
@@ -188,7 +188,7 @@ export function restoreItems(
     const ids = new Set([taken?.manifestId, ...versions.map(({ manifestId }) => manifestId)]);
     const guesses = claim.attempts.filter(({ manifestId }) => ids.has(manifestId));
     const isRotated = state.backups.every(
-      (each) => each.backupId !== backupId || each.receipts.length > 0 || isDoubted(each),
+      (each) => each.backupId !== backupId || each.receipts.length > 0 || isDoubtAnswered(each),
     );
     const isFinished =
       taken === undefined

@@ -1,6 +1,7 @@
 /** Selects the backup to recover when guardians list several. */
 import {
   claimedPath,
+  isLockedByName,
   isWordless,
   parseEnvelopeOf,
   type FederationSize,
@@ -70,7 +71,7 @@ export function unlockOf({ claim }: Pick<StoredClaim, 'claim'>, backup: AgreedBa
 }
 
 /**
- * Keeps the backups that need words if the caller has given some, and otherwise those that need none. A backup that someone has
+ * If any backup is locked by a name, keeps those that need words if the caller has given some, and otherwise those that need none. A backup that someone has
  * planted under her name then cannot take the place of the one for which she typed her sentence.
  */
 export function preferFitting(
@@ -78,6 +79,7 @@ export function preferFitting(
   backups: readonly AgreedBackup[],
   hasWords: boolean,
 ): readonly AgreedBackup[] {
+  if (!backups.some((each) => isLockedByName(headerOf(each)))) return backups;
   const fits = (backup: AgreedBackup): boolean => {
     const unlock = unlockOf(claim, backup);
     return unlock !== null && isWordless(unlock) !== hasWords && backup.status !== 'vetoed';

@@ -89,6 +89,8 @@ export const backupState = z.strictObject({
   /** Fewer than n receipts means that the backup is under-replicated. */
   receipts: perGuardian({ receipt: envelopeTextField }),
   committedAt: timestampField,
+  /** Set if the version was committed unattended: when she last signed an earlier version or policy herself, or 0 if never. */
+  attendedAt: timestampField.optional(),
   /** The owner's new name, while she is changing it. */
   newIdentity: typedIdentity.optional(),
   /** A warning address that she wants for this item although her others have a different one. */

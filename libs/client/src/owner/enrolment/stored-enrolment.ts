@@ -30,6 +30,7 @@ import {
 import { findActs, withoutRenewedActs, withPendingPolicy } from '../acts/pending-acts.js';
 import { getOwnerKey } from '../owner-key.js';
 import { isSameBackup } from '../same-backup.js';
+import { lastAttendedAt } from '../signs-of-life.js';
 import { hasNameLock } from '../version-locks.js';
 import { policyNumberOf, withStagedPolicies, latestPolicyOf } from './staged-policies.js';
 
@@ -156,8 +157,9 @@ export async function saveBackup(context: ClientContext, entry: StoredEnrolment,
 function carriedOver(
   { backups }: DeviceState,
   entry: StoredEnrolment,
-): Pick<StoredBackup, 'newIdentity' | 'keptMail' | 'removedElsewhere' | 'recentStatements' | 'ground'> {
+): Pick<StoredBackup, 'newIdentity' | 'keptMail' | 'removedElsewhere' | 'recentStatements' | 'ground' | 'attendedAt'> {
   const replaced = backups.find((old) => isSameBackup(old, entry));
+  const isUnattended = entry.commit !== null && parseEnvelopeOf(entry.commit, 'commit').body.isUnattended === true;
   const recent = replaced?.recentStatements ?? [];
   const checkIn = recent.findLast((text) => parseEnvelope(text).body.type === 'check-in');
   const kept = recent.filter((text) => text === checkIn || parseEnvelope(text).body.type === 'veto');
@@ -165,6 +167,7 @@ function carriedOver(
     newIdentity: replaced?.newIdentity,
     keptMail: replaced?.keptMail,
     removedElsewhere: replaced?.removedElsewhere,
+    ...(isUnattended && { attendedAt: replaced === undefined ? 0 : lastAttendedAt(replaced) }),
     // She may have saved her kit while this version was pending.
     ...(replaced?.ground === 'kit' && hasNameLock(entry) && { ground: 'kit' }),
     ...(kept.length > 0 && { recentStatements: kept }),

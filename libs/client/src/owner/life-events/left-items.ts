@@ -1,6 +1,7 @@
 /** Loads items with their newest conditions for heirs. */
 import { parseEnvelopeOf, type BackupId } from '@wardkeep/protocol/internal';
 import { readState, type ClientContext, type StoredBackup } from '../../core/index.js';
+import { isInUse } from '../doubted.js';
 import { fetchPolicy, type FetchedPolicy } from '../fetch-policy.js';
 import type { LeftItem, UnfinishedItem } from './beneficiary-effects.js';
 import { mayHaveSameOwner } from './same-person.js';
@@ -21,9 +22,7 @@ export async function fetchItem(context: ClientContext, stored: StoredBackup): P
 /** The other items with the same guardians, oldest first, except those known to be someone else's. */
 export async function fetchOtherItems(context: ClientContext, own: StoredBackup): Promise<readonly FetchedItem[]> {
   const others = (await readState(context)).backups
-    .filter(
-      (item) => item.federationId === own.federationId && item.backupId !== own.backupId && item.endsAt === undefined,
-    )
+    .filter((item) => item.federationId === own.federationId && item.backupId !== own.backupId && isInUse(item))
     .filter((item) => mayHaveSameOwner(item, own, context.clock.now()))
     .sort((a, b) => a.committedAt - b.committedAt);
   const items = await Promise.all(others.map((item) => fetchItem(context, item)));

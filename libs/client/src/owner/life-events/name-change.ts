@@ -8,6 +8,7 @@ import {
   type DeviceState,
   type StoredBackup,
 } from '../../core/index.js';
+import { isInUse } from '../doubted.js';
 import { haveSameOwner, isSamePerson, nameChangesOf, type NameChange } from './same-person.js';
 import { storedIdentityOf } from './stored-identity.js';
 
@@ -19,7 +20,7 @@ export interface NameChangeRequest {
   readonly backupIds?: readonly BackupId[] | undefined;
 }
 
-const keptItems = ({ backups }: DeviceState): StoredBackup[] => backups.filter(({ endsAt }) => endsAt === undefined);
+const keptItems = ({ backups }: DeviceState): StoredBackup[] => backups.filter(isInUse);
 
 /**
  * Notes on the device which items are to get a new name. Makes no request: renew each with `renew`.

@@ -2,6 +2,7 @@
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import { findMailAddress, findOwnerMail } from '@wardkeep/protocol/internal';
 import { openFederation, readState, type ClientContext } from '../../core/index.js';
+import { isDoubted } from '../doubted.js';
 import type { EnrolRequest } from '../enrol.js';
 import { fetchPolicy } from '../fetch-policy.js';
 import { finishesByItself } from '../finish-enrolments.js';
@@ -49,7 +50,7 @@ export async function ownerDefaults(context: ClientContext, request: OwnerDefaul
   const always = { label, remembersName: true };
   const given = request.mail ?? (request.plan ? findOwnerMail(request.plan) : findMailAddress(request.contact ?? ''));
   if (given !== null) return always;
-  const own = items.filter((item) => !hasSideKey(state, item));
+  const own = items.filter((item) => !hasSideKey(state, item) && !isDoubted(item));
   for (const { backupId } of itemsOfPerson(own, storedIdentityOf(state, request.identity), now)) {
     const { plan, hasConditionsToChoose } = await fetchPolicy(context, backupId, federationId);
     const mail = plan === null || hasConditionsToChoose ? null : findOwnerMail(plan);

@@ -10,6 +10,7 @@ import {
 import { readState, type ClientContext, type DeviceState, type StoredBackup } from '../../core/index.js';
 import { withPendingPolicy } from '../acts/pending-acts.js';
 import { mailOf } from '../confirm-mail.js';
+import { isInUse } from '../doubted.js';
 import { getOwnerKey, hasSideKey } from '../owner-key.js';
 import { readPlan } from '../read-policy.js';
 import { hasMemorable, hasPhrase } from '../version-locks.js';
@@ -61,8 +62,8 @@ export async function unfinishedChangesIn(
   goneIds: readonly string[] = [],
 ): Promise<UnfinishedChange[]> {
   const kept = state.backups.filter(
-    ({ endsAt, backupId, ownerKey }) =>
-      endsAt === undefined && !goneIds.includes(backupId) && state.owners.some(({ key }) => key === ownerKey),
+    (item) =>
+      isInUse(item) && !goneIds.includes(item.backupId) && state.owners.some(({ key }) => key === item.ownerKey),
   );
   const items = await Promise.all(kept.map((stored) => readItem(state, stored)));
   return items.flatMap((item) => {

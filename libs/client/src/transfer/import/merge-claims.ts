@@ -24,7 +24,7 @@ function mergeClaim(own: StoredClaim, imported: StoredClaim): StoredClaim {
       imported.takeOvers,
       ({ statement }) => statement,
       // Confirming a take-over removes its plan key.
-      (mine, other) => (other.bundlePlanKey === undefined ? other : mine),
+      (mine, other) => ({ ...(other.bundlePlanKey === undefined ? other : mine), doubt: mine.doubt ?? other.doubt }),
     ),
     wills: mergeWills(own.wills, imported.wills),
     documents: joinLists(

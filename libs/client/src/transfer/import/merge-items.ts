@@ -105,6 +105,9 @@ function versionFacts(one: StoredBackup, other: StoredBackup): Partial<StoredBac
     vaultShares: one.vaultShares ?? other.vaultShares,
     formerContentKey: one.formerContentKey ?? other.formerContentKey,
     bundlePlanKey: one.bundlePlanKey ?? other.bundlePlanKey,
+    ground: other.ground === 'kit' ? 'kit' : (one.ground ?? other.ground),
+    doubt: one.doubt ?? other.doubt,
+    isDisowned: one.isDisowned ?? other.isDisowned,
     receipts: (other.receipts.length > one.receipts.length ? other : one).receipts,
   };
 }

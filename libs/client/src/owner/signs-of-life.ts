@@ -1,0 +1,10 @@
+/** Dates an owner's last sign of life for one backup, leaving out what a program signed unattended. */
+import { parseEnvelope } from '@wardkeep/protocol/internal';
+import type { StoredBackup } from '../core/index.js';
+
+/** In milliseconds since 1970; 0 if she has signed nothing for it herself. */
+export function lastAttendedAt({ committedAt, attendedAt, policy, recentStatements = [] }: StoredBackup): number {
+  const signed = [policy, ...recentStatements].map((text) => parseEnvelope(text).body);
+  const attended = signed.filter((body) => !('isUnattended' in body));
+  return Math.max(attendedAt ?? committedAt, ...attended.map(({ issuedAt }) => issuedAt));
+}
