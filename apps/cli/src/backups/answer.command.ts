@@ -1,4 +1,4 @@
-import { answerRelease, confirmOwnClaim } from '@wardkeep/client/internal';
+import { answerDoubt, answerRelease, confirmOwnClaim, isDoubted, readState } from '@wardkeep/client/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';
@@ -9,12 +9,12 @@ import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js
 export function addAnswerCommand(program: Command, session: Session): void {
   defineCommand(program, session, {
     usage: 'answer <answer>',
-    args: ['mine, or moved if you have moved your funds'],
+    args: ['mine; moved if you have moved your funds; not-mine for a doubted backup that is someone else’s'],
     summary: 'say that a recovery from another device is yours, or end the warning that a backup was opened',
-    help: 'The answer stays in this folder, and guardians do not hear of it. To stop a claim, use veto.',
+    help: 'The answer stays in this folder, and guardians do not hear of it, except that moved closes a backup which you recovered with a doubt. To stop a claim, use veto.',
     options: {
       ...STATE_OPTION,
-      '--backup <id>': 'the backup that was opened, as wardkeep check-up names it',
+      '--backup <id>': 'the backup that was opened or is doubted, as wardkeep check-up names it',
       '--claim <id>': 'with mine: the open recovery that is yours',
     },
     schema: z.strictObject({ state: stateField, backup: z.string().optional(), claim: z.string().optional() }),
@@ -29,8 +29,19 @@ export function addAnswerCommand(program: Command, session: Session): void {
             text: ['Noted: if that claim is a recovery, you can save while it is open.'],
           };
         }
+        const doubted = (await readState(context)).backups.find(
+          (each) => each.backupId === backupId && isDoubted(each),
+        );
+        if (doubted !== undefined && claimId === undefined && (answer === 'moved' || answer === 'not-mine')) {
+          await answerDoubt(context, doubted.backupId, answer);
+          const fate = answer === 'moved' ? 'is deleted' : 'is left for its owner to recover. Tell your guardians';
+          return { json: { answer, backupId }, text: [`Backup ${doubted.backupId} ${fate}.`] };
+        }
         if ((answer !== 'mine' && answer !== 'moved') || backupId === undefined || claimId !== undefined)
-          throw new CliError('USAGE', 'answer mine or moved with --backup, or mine with --claim');
+          throw new CliError(
+            'USAGE',
+            'answer mine or moved with --backup, not-mine with a doubted backup, or mine with --claim',
+          );
         await answerRelease(context, backupId, answer);
         return { json: { answer, backupId }, text: [`Noted: the warning about backup ${backupId} has ended.`] };
       }),

@@ -84,7 +84,8 @@ function matching<Item extends Named>(items: readonly Item[], named: string | un
 export function pathsOf(manifest: string): KnownPaths {
   const { recovery, inheritance } = parseEnvelopeOf(manifest, 'manifest').body.header.paths;
   const openers = inheritance === undefined ? 'recovery' : recovery === undefined ? 'inheritance' : 'both';
-  return { openers, unlock: inheritance?.unlock ?? null };
+  const lock = recovery?.unlock === 'name' ? 'name' : 'memorable';
+  return { openers, ...(recovery && { lock }), unlock: inheritance?.unlock ?? null };
 }
 
 /** A change of conditions does not cancel a deletion. */

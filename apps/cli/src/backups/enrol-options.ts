@@ -24,6 +24,7 @@ import { readMemorable, readPassphrase } from '../input/ask-secret.js';
 import { readIdentity } from '../input/identity.js';
 import { readSecretFile, requireOneStandardInput } from '../input/read-input.js';
 import type { Terminal } from '../terminal/terminal.js';
+import { type Lock, LOCK_OPTIONS, lockFields, readsAsNameLock } from './lock-options.js';
 import { warnOfOwnHeir } from './own-heir.js';
 import { type PolicyFile, readPolicyFile } from './policy-file.js';
 import { type LabelledWarning, reviewSecrets } from './secret-warnings.js';
@@ -42,6 +43,8 @@ type Openers = (typeof OPENERS)[number];
 
 export interface KnownPaths {
   readonly openers: Openers;
+  /** Missing without a recovery path. */
+  readonly lock?: Lock;
   /** Null without an inheritance path. */
   readonly unlock: PathHeader['unlock'] | null;
 }
@@ -62,6 +65,7 @@ export const BACKUP_OPTIONS = {
   '--identity-file <file>': "the owner's identity (- for stdin; prompts if omitted)",
   '--secret-file <file...>': 'files to back up (- for stdin)',
   '--memorable-file <file>': "the owner's memorable information (- for stdin; prompts if omitted)",
+  ...LOCK_OPTIONS,
   '--path <path>':
     'who can open the backup: recovery (you), inheritance (your heirs) or both (default: unchanged, or recovery)',
   '--policy-file <file>': 'release conditions and notes for guardians, in the format below (- for stdin)',
@@ -89,6 +93,7 @@ export const backupFields = {
   identityFile: z.string().optional(),
   secretFile: z.array(z.string()).min(1).optional(),
   memorableFile: z.string().optional(),
+  ...lockFields,
   path: oneOf(OPENERS).optional(),
   policyFile: z.string().optional(),
   phraseFile: z.string().optional(),
@@ -118,8 +123,9 @@ export function givesContents(options: object): boolean {
 /** The contents of a backup, read from files and prompts. */
 export interface BackupInput {
   readonly identity: IdentityInput;
-  /** As typed; null if the backup has only an inheritance path. */
+  /** As typed; null if the backup has only an inheritance path, or is locked by her name. */
   readonly memorable: string | null;
+  readonly byName: { readonly lock: 'name'; readonly savesKit: boolean } | null;
   /** Null without an inheritance path. The phrase is null if the guardians alone unlock it. */
   readonly heirs: { readonly phrase: string | null } | null;
   readonly said: PolicyFile | null;
@@ -152,18 +158,22 @@ export async function readBackup(
   const said = policyFile === undefined ? null : await readPolicyFile(policyFile, terminal);
   const openers = options.path ?? before?.openers ?? 'recovery';
   requireConsistentOptions(options, said, openers);
-  checkSurplus(options, { files: files.length, isWill: openers === 'inheritance' });
+  const isWill = openers === 'inheritance';
+  checkSurplus(options, { files: files.length, isWill });
+  const asksPhrase = said?.heirs?.unlock === 'phrase';
+  const isByName = readsAsNameLock(options, { before: before?.lock, isWill, asksPhrase });
   const { input: identity } = await readIdentity(identityFile, terminal);
   warnOfOwnHeir(identity, said?.heirs?.executors, terminal);
-  const text = openers === 'inheritance' ? null : await readMemorable(memorableFile, terminal, { isNew: true });
+  const text = isWill || isByName ? null : await readMemorable(memorableFile, terminal, { isNew: true });
   const strength = text === null ? null : assessMemorable(text, identity);
   if (strength !== null && terminal.showsProgress) terminal.err(`${memorableLines(strength).join('\n')}\n`);
-  const unlock = said?.heirs?.unlock ?? before?.unlock ?? 'phrase';
+  const unlock = isByName ? 'quorum' : (said?.heirs?.unlock ?? before?.unlock ?? 'phrase');
   const heirs = openers === 'recovery' ? null : { phrase: await readPhrase(phraseFile, unlock, terminal) };
   const { contact, mail, language, minReceipts } = options;
   return {
     identity,
     memorable: text,
+    byName: isByName ? { lock: 'name', savesKit: options.withKit } : null,
     heirs,
     said,
     ...(await readSecrets(options, files, terminal, before)),

@@ -3,7 +3,6 @@ import {
   listNameChanges,
   listUnfinishedChanges,
   enrol,
-  type EnrolmentResult,
   type EnrolRequest,
   fetchPolicy,
   findObstacle,
@@ -11,6 +10,7 @@ import {
   type OwnPolicy,
   readState,
   renewedLabel,
+  requireUndoubted,
   resumeEnrolment,
   previewRenewal,
   renew,
@@ -24,7 +24,7 @@ import { CliError } from '../command/cli-error.js';
 import { defineCommand, type Call, type Session, type CommandOutcome } from '../command/define-command.js';
 import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';
 import { IDENTITY_HELP } from '../input/identity.js';
-import { enrolledMailLines, otherItemLines } from '../notifications/mail.command.js';
+import { otherItemLines } from '../notifications/mail.command.js';
 import { chooseOwnBackup, choosePending, OWN_BACKUP_OPTION, pathsOf } from './choose-backup.js';
 import { askingAboutClaims } from './open-claims.js';
 import { ACCEPT_LOSS_OPTION, acceptLossField, askConsent, confirmSideEffect } from './consent.js';
@@ -47,7 +47,7 @@ import { confirmSimilarName } from './misspelt-name.js';
 import { showNameChanges } from './name.command.js';
 import { resolvePolicy } from './policy-conversion.js';
 import { POLICY_HELP } from './policy-file.js';
-import { type Enrolled, outcome } from './enrol.view.js';
+import { outcome, withAdvice } from './enrol.view.js';
 import { unfinishedChangeLines } from './unfinished-changes.js';
 import { warnOfUnreachable } from './warn-of-unreachable.js';
 import { FINISHING_OPTIONS, finishingFields, readFinishing, type SpareOptions, withSpareAdvice } from './no-spare.js';
@@ -112,8 +112,8 @@ export function addEnrolCommands(program: Command, session: Session): void {
             enrol(context, { ...request, withoutSpare, mayMakeNewKey: call.options.newKey }),
           );
           const result = await withSpareAdvice(context, call, enrolling);
-          const mail = await enrolledMailLines(context, result.backupId, call.isJson ? undefined : call.terminal);
-          return outcome({ ...result, mail }, 'Enrolled.', input, shares);
+          const enrolled = await withAdvice(context, result, call.isJson ? undefined : call.terminal);
+          return outcome(enrolled, 'Enrolled.', input, shares);
         });
       } finally {
         wipeBackup(input);
@@ -124,7 +124,7 @@ export function addEnrolCommands(program: Command, session: Session): void {
   defineCommand(program, session, {
     usage: 'renew',
     summary: 'replace a backup with a new version, with new keys for every guardian',
-    help: `Use it to change the secrets or the memorable information, or after a guardian has lost its part. The old version remains until the new one is committed.\nPass every secret that the backup is to keep. The command lists what changes and, on a terminal, asks before anything is lost. Without a terminal it fails instead, unless you pass --accept-loss. It rehearses the memorable information, so guardians mail you.\nThe policy is unchanged unless you pass --policy-file.\n${IDENTITY_HELP}\n${POLICY_HELP}\n${RESUME_HELP}`,
+    help: `Use it to change the secrets or the memorable information, or after a guardian has lost its part. The old version remains until the new one is committed.\nPass every secret that the backup is to keep. The command lists what changes and, on a terminal, asks before anything is lost. Without a terminal it fails instead, unless you pass --accept-loss. It rehearses any memorable information, so guardians mail you.\nThe policy is unchanged unless you pass --policy-file.\n${IDENTITY_HELP}\n${POLICY_HELP}\n${RESUME_HELP}`,
     options: {
       ...STATE_OPTION,
       ...OWN_BACKUP_OPTION,
@@ -144,7 +144,9 @@ async function renewBackup(call: Call<z.infer<typeof renewalSchema>>): Promise<C
   if (call.options.resume) return resume(call, 'Renewed.', backup);
   const files = filesOf(call.options);
   const known = await withDevice(call, state, async (context) => {
-    const { federationId, backupId, endsAt, contents } = await chooseOwnBackup(context, backup);
+    const stored = await chooseOwnBackup(context, backup);
+    const { federationId, backupId, endsAt, contents } = stored;
+    requireUndoubted(stored);
     if (endsAt !== undefined) call.terminal.err(`Warning: ${UNDELETES}\n`);
     const { manifest, ...before } = await fetchPolicy(context, backupId, federationId);
     return { federationId, backupId, before, version: { ...pathsOf(manifest), secrets: contents?.secrets ?? [] } };
@@ -169,7 +171,7 @@ async function renewBackup(call: Call<z.infer<typeof renewalSchema>>): Promise<C
       const preview = withUntestedPhrase(await asking(() => previewRenewal(context, request)), isPhraseUntested);
       const consent = await askConsent(preview, acceptLoss, call.terminal);
       const renewed = await asking(() => renew(context, { ...request, consent }));
-      const result = await withMail(context, renewed);
+      const result = await withAdvice(context, renewed);
       const names = (await listNameChanges(context)).length === 0 ? [] : (await showNameChanges(context)).text;
       const { json, text } = outcome(result, 'Renewed.', input, shares);
       const unfinishedChanges = await listUnfinishedChanges(context);
@@ -200,7 +202,7 @@ async function resume(
     const resumed = askingAboutClaims(context, call.terminal, () =>
       resumeEnrolment(context, pending?.backupId, { minReceipts, withoutSpare }),
     );
-    return withMail(context, await withSpareAdvice(context, call, resumed, pending));
+    return withAdvice(context, await withSpareAdvice(context, call, resumed, pending));
   });
   return outcome(result, done);
 }
@@ -220,10 +222,6 @@ function filesOf({ secretFile }: { readonly secretFile?: readonly string[] | und
   return secretFile;
 }
 
-async function withMail(context: ClientContext, result: EnrolmentResult): Promise<Enrolled> {
-  return { ...result, mail: await enrolledMailLines(context, result.backupId) };
-}
-
 /**
  * Builds the client's request.
  *
@@ -232,10 +230,11 @@ async function withMail(context: ClientContext, result: EnrolmentResult): Promis
  */
 async function requestOf(
   context: ClientContext,
-  { identity, memorable, heirs, said, secrets, despite, policy, contact, mail, language, minReceipts }: BackupInput,
+  input: BackupInput,
   before: OwnPolicy | null,
   federationId?: FederationId,
 ): Promise<EnrolRequest> {
+  const { identity, memorable, heirs, said, secrets, despite, policy, contact, mail, language, minReceipts } = input;
   const asked =
     said === null
       ? null
@@ -244,7 +243,7 @@ async function requestOf(
   return {
     identity,
     remembersName: true,
-    memorable,
+    ...(input.byName ?? { memorable }),
     secrets,
     despite,
     minReceipts,

@@ -1,11 +1,44 @@
-import type { EnrolmentResult, VaultShareInspection } from '@wardkeep/client/internal';
+import {
+  type ClientContext,
+  readState,
+  type RenewalResult,
+  type VaultShareInspection,
+} from '@wardkeep/client/internal';
 import type { CommandOutcome } from '../command/define-command.js';
+import { enrolledMailLines } from '../notifications/mail.command.js';
+import type { Terminal } from '../terminal/terminal.js';
+import { pathsOf } from './choose-backup.js';
 import type { BackupInput } from './enrol-options.js';
+import { kitTask } from './name-lock.view.js';
 import { NO_SPARE } from './no-spare.js';
 import { vaultShareLines } from './vault-share.view.js';
 
-/** The result, with advice about the owner's warning address. */
-export type Enrolled = EnrolmentResult & { readonly mail: readonly string[] };
+/** The result, with advice about the owner's warning address and her kit. */
+export interface Enrolled extends RenewalResult {
+  readonly mail: readonly string[];
+  readonly lock?: 'name';
+  readonly needsKit?: true;
+}
+
+/** @param terminal - on which she may confirm her address */
+export async function withAdvice(
+  context: ClientContext,
+  result: RenewalResult,
+  terminal?: Terminal,
+): Promise<Enrolled> {
+  const stored = (await readState(context)).backups.find(({ backupId }) => backupId === result.backupId);
+  return {
+    ...result,
+    mail: await enrolledMailLines(context, result.backupId, terminal),
+    ...(stored && pathsOf(stored.manifest).lock === 'name' && { lock: 'name' }),
+    ...(stored?.ground === 'kit-due' && { needsKit: true }),
+  };
+}
+
+const ONLY_NEW_SEED =
+  'Your memorable information protects only a NEW seed. Guardians keep the earlier versions, which a threshold of them can open without it.';
+const BY_NAME =
+  'It is locked by your name, so you have nothing to remember. To recover it, bring your papers, and your kit (wardkeep kit) or the number or address that you enrolled. To check the backup: wardkeep check-up';
 
 /** What `enrol` and `renew` print. */
 export function outcome(
@@ -15,6 +48,7 @@ export function outcome(
   vaultShares: readonly VaultShareInspection[] = [],
 ): CommandOutcome {
   const { backupId, backupVersion, manifestId, holders, missing, isUnderHeld, hasNoSpare, mail } = result;
+  const { lock, needsKit, protectsOnlyNewSeed } = result;
   const json = {
     backupId,
     backupVersion,
@@ -25,6 +59,9 @@ export function outcome(
     ...(input === undefined || input.secretWarnings.length === 0 ? {} : { secretWarnings: input.secretWarnings }),
     underHeld: isUnderHeld,
     ...(hasNoSpare && { hasNoSpare }),
+    ...(lock && { lock }),
+    ...(needsKit && { needsKit }),
+    ...(protectsOnlyNewSeed && { protectsOnlyNewSeed }),
     ...(input === undefined ? {} : { memorable: input.strength?.level ?? null }),
     ...(vaultShares.length === 0 ? {} : { vaultShares }),
   };
@@ -40,9 +77,13 @@ export function outcome(
     ...vaultShares.flatMap(vaultShareLines),
     ...heirsLines(input),
     ...mail,
-    input?.memorable === null
-      ? "Keep this folder: anyone who has it can veto your heirs' claim. To check for claims: wardkeep check-up"
-      : 'Keep this folder, and do not forget your memorable information. To check the backup: wardkeep check-up',
+    ...(protectsOnlyNewSeed ? [ONLY_NEW_SEED] : []),
+    ...(needsKit ? [kitTask(backupId)] : []),
+    lock === 'name'
+      ? BY_NAME
+      : input?.memorable === null
+        ? "Keep this folder: anyone who has it can veto your heirs' claim. To check for claims: wardkeep check-up"
+        : 'Keep this folder, and do not forget your memorable information. To check the backup: wardkeep check-up',
   ];
   return { json, text };
 }

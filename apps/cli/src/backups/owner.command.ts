@@ -30,6 +30,8 @@ import { enrolmentLines } from './pending-enrolments.view.js';
 import { chooseOwnBackup, chooseOwner, findUnfinished, OWN_BACKUP_OPTION, willIdsOf } from './choose-backup.js';
 import { unwarnedLines } from '../notifications/mail.command.js';
 import { addAnswerCommand } from './answer.command.js';
+import { addKitCommand } from './kit.command.js';
+import { nameLockTasks } from './name-lock.view.js';
 import { askingAboutClaims } from './open-claims.js';
 import { addEraseCommand } from './erase.command.js';
 import { addPendingCommand } from './pending.command.js';
@@ -73,8 +75,10 @@ export function addOwnBackupCommands(program: Command, session: Session): void {
         Date.now(),
         gone.map(({ backupId }) => backupId),
       );
+      const byName = nameLockTasks(state.backups);
       const view = {
         ...checkUpView(found),
+        ...byName.json,
         ...(exposures.length > 0 && { exposures }),
         ...(pendingActs.length > 0 && { pendingActs }),
         ...(enrolments.length > 0 && { enrolments }),
@@ -85,6 +89,7 @@ export function addOwnBackupCommands(program: Command, session: Session): void {
       const text = [
         ...enrolmentLines(enrolments, state.backups),
         ...checkUpLines(view, willIds, state.claims),
+        ...byName.text,
         ...(await unwarnedLines(state, found)),
         ...unrestoredLines(unrestored, 'See what is left'),
         ...unfinishedChangeLines(unfinishedChanges),
@@ -120,6 +125,7 @@ export function addOwnBackupCommands(program: Command, session: Session): void {
   addRehearseCommand(program, session);
   addTestPhraseCommand(program, session);
   addAnswerCommand(program, session);
+  addKitCommand(program, session);
   addKeepCommand(program, session);
 
   defineCommand(program, session, {

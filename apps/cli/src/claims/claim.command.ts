@@ -65,6 +65,7 @@ export function addClaimCommands(program: Command, session: Session): void {
       'Each wrong attempt uses one guess; a correct one does not. Output files are new and readable only by you.',
       'Several secrets are written to FILE, FILE.2 and so on. If --out is a folder, each file is named after its label.',
       'Heirs enter the phrase that the owner gave them. No phrase is needed if the guardians alone can unlock the backup.',
+      'A backup that is locked by a name needs no words. If someone else may have chosen its seeds, it is not renewed: move its funds to a new wallet.',
       'After a recovery, this device becomes the owner of each opened backup, the lost device loses its rights over it and every guardian gets new keys. Heirs do not become the owner.',
       'The conditions are printed before they are signed again. On a terminal you confirm those for heirs. Overridden or recently changed ones are signed only once you choose.',
       'Your wills are not opened. After their waiting period, claim status takes them over.',
@@ -74,7 +75,7 @@ export function addClaimCommands(program: Command, session: Session): void {
       ...CLAIM_OPTION,
       '--backup <id>': 'backup or version id, if there are several; claim status lists them',
       '--memorable-file <file>':
-        "the owner's memorable information, or the heirs' phrase (- for stdin; prompts if omitted)",
+        "the owner's memorable information, or the heirs' phrase (- for stdin; prompts if the backup has one)",
       '--out <file>': 'new file or existing folder for the secrets; nothing is overwritten',
       '--all': 'open all your backups, or all that you inherit, into the folder --out, until the text fails on one',
       '--own-version': 'after an override: confirm that you made this version',

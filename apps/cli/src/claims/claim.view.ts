@@ -6,6 +6,7 @@ import {
   type EvidenceReport,
 } from '@wardkeep/client/internal';
 import { earliest, isClosedStatus, reasonOf, type VoteReason } from '@wardkeep/protocol/internal';
+import { doubtLine, UNMATCHED_STEP } from '../backups/name-lock.view.js';
 import { pendingActLines } from '../backups/pending-acts.view.js';
 import { NO_BACKUP_ADVICE, versionLine } from '../command/advice.js';
 import { heirsLines } from '../inheritance/claim.view.js';
@@ -52,6 +53,8 @@ export function claimStatusLines(report: ClaimStatusReport): string[] {
     ...(report.heirs === null
       ? backups.map(backupLine)
       : heirsLines(report.heirs, report.awaitedGuardians !== undefined)),
+    ...backups.flatMap(({ backupId, doubt }) => (doubt === undefined ? [] : doubtLine(backupId, doubt))),
+    ...(report.hasUnmatched === true && report.outlook !== 'unmatched' ? [`Also, ${UNMATCHED_STEP}`] : []),
     ...(mayBeBlockedByRejection(report)
       ? ['A rejection is final. Ask the guardians whether a backup needs that approval; if so, open a new claim now.']
       : []),
@@ -117,10 +120,14 @@ function rejectionLine(guardian: number, { decisions }: ClaimStatusReport): stri
   return `Guardian ${String(guardian)} rejected the claim${why}.`;
 }
 
-function backupLine({ backupId, committedAt, status, guessesLeft, isOlder, dispute }: ClaimedBackupStatus): string {
+function backupLine(backup: ClaimedBackupStatus): string {
+  const { backupId, committedAt, status, guessesLeft, isOlder, dispute } = backup;
+  const shown = `Backup ${backupId} of ${formatTime(committedAt)}: ${dispute ? 'disputed' : status}`;
+  if (backup.unlock === 'name')
+    return `${shown}, and needs no words.${isOlder === true ? ' OLDER VERSION: the guardians lost the latest one.' : ''}`;
   const older =
     isOlder === true ? ' OLDER VERSION: the guardians lost the latest one, so use your words of that date.' : '';
-  return `Backup ${backupId} of ${formatTime(committedAt)}: ${dispute ? 'disputed' : status}, ${String(guessesLeft)} ${guessesLeft === 1 ? 'guess' : 'guesses'} left.${older}`;
+  return `${shown}, ${String(guessesLeft)} ${guessesLeft === 1 ? 'guess' : 'guesses'} left.${older}`;
 }
 
 /** Several versions of a backup are claimable only after an override. */
@@ -149,6 +156,7 @@ function nextStep(report: ClaimStatusReport): string {
   const { items = [], wills = [], progress, dispute } = report;
   if (report.status === 'vetoed')
     return dispute === undefined ? `Next: ${VETO_STEP}` : `Next: keep this claim; ${disputeStep(dispute)}.`;
+  if (report.outlook === 'unmatched') return `Next: ${UNMATCHED_STEP}`;
   const left = items.filter(({ isFinished, isOfOtherKey }) => !isFinished && !isOfOtherKey);
   if (left.length === 0 && items.length + wills.length > 0 && ['approved', 'released'].includes(report.status))
     return progress?.isLockedOut === true ? 'Next: wardkeep check-up' : 'Next: follow the advice above.';
@@ -161,7 +169,8 @@ function nextStep(report: ClaimStatusReport): string {
     if (items.length > 0 && openable(report).every(({ status }) => status === 'restored'))
       return 'Next: follow the advice above.';
     if (report.heirs !== null) return `Next: wardkeep claim recover${hasToChoose ? ' --backup ID' : ''} --out F`;
-    return `Next: wardkeep claim recover${hasToChoose ? ' --backup ID' : ''} --memorable-file F ${items.length > 1 ? '--all --out FOLDER' : '--out F'}`;
+    const words = report.backups.every(({ unlock }) => unlock === 'name') ? '' : ' --memorable-file F';
+    return `Next: wardkeep claim recover${hasToChoose ? ' --backup ID' : ''}${words} ${items.length > 1 ? '--all --out FOLDER' : '--out F'}`;
   }
   if (report.outlook === 'locked') return 'Next: no guesses are left. Ask your guardians to add some.';
   if (report.outlook === 'unknown' && report.status !== 'open')

@@ -66,7 +66,8 @@ export async function chooseSpelling(context: ClientContext): Promise<string | u
     .filter(({ status, dispute }) => !isClosedStatus(status) || dispute !== undefined);
   const chosen =
     live.find(({ items = [] }) => items.some(({ isFinished }) => !isFinished)) ??
-    live.find(({ backups, wills }) => backups.length > 0 || wills !== undefined);
+    live.find(({ backups, wills }) => backups.length > 0 || wills !== undefined) ??
+    live.find(({ hasUnmatched }) => hasUnmatched);
   const [first] = live;
   // An approved spelling whose wait still runs may yet find what the first has not.
   const waiting = live.find(({ status, outlook }) => status === 'approved' && outlook !== 'not-found');

@@ -6,6 +6,7 @@ import { describeHeirsDispute, disputeStep, VETO_STEP } from '../claims/dispute.
 import { describeMissing } from '../inheritance/claim.view.js';
 import { formatTime, formatDuration } from '../terminal/time.js';
 import { findKeysAdvice } from './keys-advice.js';
+import { findNameLockAdvice } from './name-lock-advice.js';
 import { findReasonAdvice } from './reason-advice.js';
 
 const RENEWAL_ADVICE =
@@ -245,8 +246,8 @@ export function adviceOn(
   if (lost !== undefined) return [lost[1]];
   if (extras.dispute !== undefined) return [`Keep this claim: ${disputeStep(extras.dispute as Dispute)}.`];
   if (code === 'CLAIM_CLOSED' && extras.status === 'vetoed') return [`Next: ${VETO_STEP}`];
-  const ofKeys = findKeysAdvice(code, extras);
-  if (ofKeys !== null) return ofKeys;
+  const special = findKeysAdvice(code, extras) ?? findNameLockAdvice(code, extras);
+  if (special !== null) return special;
   // Only a rehearsal has an outcome. Guardians cannot raise its limit.
   if (extras.outcome === 'wrong') return guessesLeft === 0 ? [RENEWAL_ADVICE] : [SPELLING_ADVICE, RENEWAL_ADVICE];
   const retry = findRetryAdvice(extras);

@@ -8,6 +8,8 @@ import {
   type ClaimedBackupStatus,
   type OpenedItems,
 } from '@wardkeep/client/internal';
+import { isWordless, type SeedDoubt } from '@wardkeep/protocol/internal';
+import { doubtLine, HEIRS_DOUBT_STEP, UNMATCHED_STEP } from '../backups/name-lock.view.js';
 import { CliError } from '../command/cli-error.js';
 import type { Call, CommandOutcome } from '../command/define-command.js';
 import { withDevice } from '../command/device-state.js';
@@ -35,20 +37,22 @@ export async function recoverAll(
   ask: () => Promise<string>,
 ): Promise<CommandOutcome | null> {
   const { state, claim } = call.options;
-  const { claimId, backups, heirs, awaitedGuardians } = await withDevice(call, state, (context) =>
+  const { claimId, backups, heirs, awaitedGuardians, hasUnmatched } = await withDevice(call, state, (context) =>
     claimStatus(context, claim),
   );
   const ready = backups.filter(opensNow);
   const needed = (['phrase', 'memorable'] as const).find((kind) => ready.some(({ unlock }) => unlock === kind));
-  const items = ready.filter(({ unlock }) => unlock === needed || unlock === 'quorum');
+  const items = ready.filter(({ unlock }) => unlock !== null && (unlock === needed || isWordless(unlock)));
   const input = needed === undefined ? null : { claimId, memorable: await ask() };
   const secrets: WrittenSecret[] = [];
+  const doubted: { readonly backupId: string; readonly doubt: SeedDoubt }[] = [];
   const result = await withDevice(call, state, async (context) =>
     openItems({
       items,
       known: input === null ? [] : await recallGuess(context, input),
       async open({ manifestId }) {
         const recovered = await recover(context, { claimId, ...input, backup: manifestId });
+        if (recovered.doubt !== undefined) doubted.push({ backupId: recovered.backupId, doubt: recovered.doubt });
         try {
           secrets.push(...(await writeSecrets(recovered.secrets, outputs)));
         } finally {
@@ -69,9 +73,18 @@ export async function recoverAll(
     .map((backup) => ({ backupId: backup.backupId, reason: reasonOf(backup, result) }));
   const blocked = (heirs ?? []).filter(({ backupId }) => ready.every((each) => each.backupId !== backupId));
   return {
-    json: { opened: result.opened.length, secrets, closed, blocked },
+    json: {
+      opened: result.opened.length,
+      secrets,
+      closed,
+      blocked,
+      ...(doubted.length > 0 && { doubted }),
+      hasUnmatched,
+    },
     text: [
       ...writtenLines(secrets),
+      ...doubted.flatMap(({ backupId, doubt }) => [doubtLine(backupId, doubt), HEIRS_DOUBT_STEP]),
+      ...(hasUnmatched ? [`Also, ${UNMATCHED_STEP}`] : []),
       ...openedLines(result.opened.length, ready.length, blocked, awaitedGuardians !== undefined),
       ...closed.map(({ backupId, reason }) => `Not opened (${reason}); to try it alone, pass --backup ${backupId}`),
     ],

@@ -7,6 +7,7 @@ import {
   type RecoverInput,
 } from '@wardkeep/client/internal';
 import { choiceLines, offerLines } from '../backups/choose-conditions.command.js';
+import { doubtLine, doubtSteps, HEIRS_DOUBT_STEP } from '../backups/name-lock.view.js';
 import { policyLines } from '../backups/policy.view.js';
 import type { Call } from '../command/define-command.js';
 import { withDevice } from '../command/device-state.js';
@@ -70,7 +71,7 @@ export async function openBackup(
 }
 
 function outcome(
-  { backupId, backupVersion, label, createdAt, deletedAt, culprits, ownership }: Recovered,
+  { backupId, backupVersion, label, createdAt, deletedAt, doubt, culprits, ownership }: Recovered,
   secrets: readonly WrittenSecret[],
 ) {
   const { status, error, conditions } = ownership;
@@ -82,6 +83,7 @@ function outcome(
       label,
       createdAt,
       deletedAt,
+      doubt,
       secrets,
       ownership: status,
       ownershipError: code,
@@ -92,7 +94,10 @@ function outcome(
       ...(label === undefined || label === secrets[0]?.label ? [] : [`Opened “${label}”.`]),
       ...writtenLines(secrets),
       ...culprits.map(({ index, reason }) => `Guardian ${String(index)} sent an invalid response: ${reason}.`),
-      ...ownershipLines(backupId, ownership, code),
+      ...(doubt === undefined || status === 'unchanged' ? ownershipLines(backupId, ownership, code) : []),
+      ...(doubt === undefined
+        ? []
+        : [doubtLine(backupId, doubt), ...(status === 'unchanged' ? [HEIRS_DOUBT_STEP] : doubtSteps(backupId))]),
       ...(deletedAt === undefined || status === 'unchanged'
         ? []
         : [

@@ -7,6 +7,7 @@ import {
   type ClaimStatusReport,
   type Recovered,
 } from '@wardkeep/client/internal';
+import { UNMATCHED_STEP } from '../backups/name-lock.view.js';
 import { CliError } from '../command/cli-error.js';
 import type { Call, CommandOutcome } from '../command/define-command.js';
 import { withDevice } from '../command/device-state.js';
@@ -34,9 +35,23 @@ async function findStatus(call: RecoverCall): Promise<ClaimStatusReport | null> 
   }
 }
 
+/** @param id - of a backup or a version; any listed one if undefined */
+const needsWords = ({ backups }: ClaimStatusReport, id: string | undefined): boolean =>
+  backups.some(
+    ({ backupId, manifestId, unlock }) => unlock !== 'name' && [backupId, manifestId, undefined].includes(id),
+  );
+
+/** The backups to start with. Words that she can give are for those that have some, and then open the others too. */
+function candidatesIn(report: ClaimStatusReport, call: RecoverCall): string[] {
+  const ids = openable(report).map(({ backupId }) => backupId);
+  const hasWords = call.options.memorableFile !== undefined || call.terminal.isInteractive;
+  const fitting = ids.filter((id) => needsWords(report, id) === hasWords);
+  return fitting.length > 0 ? fitting : ids;
+}
+
 /** Passes over the backups on which this text has failed, but not to another's last guess. */
 async function chooseFor(memorable: string, report: ClaimStatusReport, call: RecoverCall): Promise<string | undefined> {
-  const ids = openable(report).map(({ backupId }) => backupId);
+  const ids = candidatesIn(report, call);
   if (ids.length < 2) return ids[0];
   const { claimId, backups } = report;
   const known = await withDevice(call, call.options.state, (context) => recallGuess(context, { claimId, memorable }));
@@ -73,19 +88,22 @@ export async function restoreWith(
   outputs: SecretFiles,
   call: RecoverCall,
 ): Promise<CommandOutcome> {
-  const { all } = call.options;
+  const { all, memorableFile } = call.options;
   let { backup } = call.options;
-  if (backup === undefined) {
-    const report = await fetchStatus(call);
+  const report = backup === undefined || memorableFile === undefined ? await fetchStatus(call) : null;
+  const words = async (): Promise<string | null> =>
+    report === null || memorableFile !== undefined || needsWords(report, backup) ? ask() : null;
+  if (report !== null && backup === undefined) {
     if (hasSeveralKeys(report)) throw new CliError('USAGE', SEVERAL_KEYS);
-    backup = openable(report)[0]?.backupId;
+    [backup] = candidatesIn(report, call);
     const hasOnlyWills = report.backups.length === 0 && report.wills !== undefined;
     const isDone = all && backup === undefined && (report.progress?.restored ?? 0) > 0;
     // A script that asks for one backup expects its files, so it goes on and fails.
     if (isDone || (hasOnlyWills && (all || call.terminal.isInteractive)))
       return withProgress({ opened: 0, backups: [], closed: [] }, ['There is no backup to open now.'], report);
-    if (backup !== undefined) backup = await chooseFor(await ask(), report, call);
-    else if (report.items?.some(({ deletedAt }) => deletedAt !== undefined) === true) {
+    const typed = backup === undefined ? null : await words();
+    if (typed !== null) backup = await chooseFor(typed, report, call);
+    else if (backup === undefined && report.items?.some(({ deletedAt }) => deletedAt !== undefined) === true) {
       call.terminal.err(joinLines(restoreLines(report)));
       throw new CliError('USAGE', 'to restore a deleted backup, name it with --backup');
     }
@@ -93,15 +111,15 @@ export async function restoreWith(
   const chosen = { ...call, options: { ...call.options, backup } };
   try {
     return all && backup !== undefined
-      ? await restoreAll(await ask(), backup, outputs, call)
-      : await restoreOne(await ask(), outputs, chosen);
+      ? await restoreAll(await words(), backup, outputs, call)
+      : await restoreOne(await words(), outputs, chosen);
   } catch (error) {
     if (call.options.backup === undefined) await explainFailure(error, backup, call);
     throw error;
   }
 }
 
-async function restoreOne(memorable: string, outputs: SecretFiles, call: RecoverCall): Promise<CommandOutcome> {
+async function restoreOne(memorable: string | null, outputs: SecretFiles, call: RecoverCall): Promise<CommandOutcome> {
   const { recovered, json, text } = await openBackup(memorable, outputs, call);
   // Finishing may erase the key that asks for the status.
   const report = await findStatus(call);
@@ -110,7 +128,7 @@ async function restoreOne(memorable: string, outputs: SecretFiles, call: Recover
 }
 
 async function restoreAll(
-  memorable: string,
+  memorable: string | null,
   chosen: string,
   outputs: SecretFiles,
   call: RecoverCall,
@@ -157,7 +175,12 @@ function withProgress(json: object, text: readonly string[], report: ClaimStatus
   const { items = [], wills = [], progress = null } = report;
   const left = items.filter(({ status }) => status !== 'restored').map(({ backupId }) => backupId);
   return {
-    json: { ...json, left, wills, progress },
-    text: [...text, ...unavailableLines(progress?.unavailable), ...restoreLines(report)],
+    json: { ...json, left, wills, progress, hasUnmatched: report.hasUnmatched },
+    text: [
+      ...text,
+      ...unavailableLines(progress?.unavailable),
+      ...restoreLines(report),
+      ...(report.hasUnmatched ? [`Also, ${UNMATCHED_STEP}`] : []),
+    ],
   };
 }

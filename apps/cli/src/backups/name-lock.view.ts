@@ -1,0 +1,43 @@
+/** What owners and heirs are told about backups that are locked by a name. */
+import { isDoubtAnswered, type StoredBackup } from '@wardkeep/client/internal';
+import type { SeedDoubt } from '@wardkeep/protocol/internal';
+
+const DOUBTS: Readonly<Record<SeedDoubt, string>> = {
+  'contact-only': 'guardians matched it only on a number or an address, which anyone could have enrolled',
+  'several-keys': 'backups from several devices fit this person',
+  'after-loss': 'it was saved after the device was lost',
+};
+
+export const UNMATCHED_STEP =
+  'backups without memorable information exist under this name, and guardians have yet to match one to this claim. Ask each to do so, on the recovery kit, on the phone number or email address that was enrolled, or on knowing the member. They may be a namesake’s.';
+
+export const doubtLine = (backupId: string, doubt: SeedDoubt): string =>
+  `DO NOT KEEP USING the seeds of backup ${backupId}. Someone else may know them: ${DOUBTS[doubt]}.`;
+
+export const HEIRS_DOUBT_STEP =
+  '  Move any funds to a wallet of your own at once, and treat its instructions with care.';
+
+export const doubtSteps = (backupId: string): string[] => [
+  '  Make a new wallet, back it up from this folder with wardkeep enrol, which needs no invite, and move the funds there.',
+  `  Then close this backup: wardkeep answer moved --backup=${backupId}. If it is not yours: wardkeep answer not-mine --backup=${backupId}`,
+];
+
+export const kitTask = (backupId: string): string =>
+  `TO DO: only a kit can show guardians that backup ${backupId} is yours. Save one away from this machine: wardkeep kit --backup=${backupId} --out FILE`;
+
+/** The funds that she has yet to move, and the kits that she has yet to save. */
+export function nameLockTasks(backups: readonly StoredBackup[]) {
+  const doubted = backups.flatMap((each) =>
+    each.doubt === undefined || isDoubtAnswered(each) ? [] : { backupId: each.backupId, doubt: each.doubt },
+  );
+  const needKit = backups.flatMap(({ ground, endsAt, backupId }) =>
+    ground === 'kit-due' && endsAt === undefined ? backupId : [],
+  );
+  return {
+    json: { ...(doubted.length > 0 && { doubted }), ...(needKit.length > 0 && { needKit }) },
+    text: [
+      ...doubted.flatMap(({ backupId, doubt }) => [doubtLine(backupId, doubt), ...doubtSteps(backupId)]),
+      ...needKit.map(kitTask),
+    ],
+  };
+}
