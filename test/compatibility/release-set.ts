@@ -153,6 +153,19 @@ export interface FrozenAnswers {
   readonly exposed: { readonly backupId: string };
 }
 
+/** A backup that is locked by its owner's name, and an approved claim on it. */
+interface FrozenNameLock extends Omit<FrozenOwner, 'memorable'> {
+  readonly backupId: string;
+  readonly claimId: string;
+}
+
+export interface FrozenByName {
+  /** Enrolled in `cli/kit-due`, whose kit is not saved. Guardians 1 and 2 have matched the claim of `cli/half-matched`. */
+  readonly halfMatched: FrozenNameLock;
+  /** Matched on its number alone. `cli/doubted` has taken it over, and has yet to move its funds. */
+  readonly doubted: FrozenNameLock;
+}
+
 /** Another federation of a set, whose nodes are in `FOLDER/nodes/INDEX`. */
 export interface FrozenSide {
   readonly folder: string;
@@ -204,6 +217,7 @@ export interface ReleaseSet {
   readonly devices?: Readonly<Record<DeviceName, FrozenDevice>>;
   readonly records?: FrozenRecords;
   readonly answers?: FrozenAnswers;
+  readonly byName?: FrozenByName;
   /** `cli/undated-stolen` has vetoed the claim of `cli/undated-robbed`. Two guardians have overridden its key without a date. */
   readonly undated?: FrozenOwner & { readonly claimId: string; readonly stolenAt: number; readonly signedBy: number[] };
   readonly reshare?: FrozenReshare;

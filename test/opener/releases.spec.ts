@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { frozenExport, OWNERS } from '../compatibility/early-format/fixture.js';
-import { listReleases, type ReleaseSet, unpackSet } from '../compatibility/release-set.js';
+import { listReleases, readSet, type ReleaseSet, unpackSet } from '../compatibility/release-set.js';
 import { describeWith } from '../support/prerequisites.js';
 import { OPENER, runOpener, textsOf } from './run-opener.js';
 
@@ -35,6 +35,13 @@ describeWith(['python3'], 'the Python opener', () => {
       const { backups } = await runOpener(files, { ...set[name], passphrases });
       expect(backups).toEqual([set[name].secrets]);
     });
+
+    if (readSet(release).byName !== undefined)
+      it('opens a backup that is locked by a name', async () => {
+        const files = set.guardians.slice(1).map(({ index }) => join(folder, `shares/${index}.wkshare`));
+        const { identity, secrets } = set.byName!.halfMatched;
+        expect((await runOpener(files, { identity, memorable: null })).backups).toEqual([secrets]);
+      });
   });
 
   it.each([
