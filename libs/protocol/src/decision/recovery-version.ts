@@ -1,4 +1,5 @@
 /** Applies the rules of recovery to one version of an owner's item. Times are milliseconds since 1970. */
+import { LIMITS } from '../limits.js';
 import type { Membership } from '../membership/membership.js';
 import { afterStandstills, findKeptUntil, memoryOf } from '../membership/memory.js';
 import { addSeconds, latest } from '../times.js';
@@ -23,13 +24,19 @@ export function recoveryVersionState(
   const { claimId, openedAt, vetoes } = claim;
   const ballots = ballotsFor(target, claim);
   const defaults = defaultsSince(membership, openedAt);
-  const terms = policyInForce(version.policies, defaults, openedAt);
+  const asked = policyInForce(version.policies, defaults, openedAt);
+  const terms = { ...asked, delaySeconds: Math.max(asked.delaySeconds, shortestDelayOf(target, membership)) };
   const vetoed = item.filterEffective(vetoes).length > 0;
   const facts = { claimId, ballots, terms, vetoed, released, now, extendedUntil: extendedUntil(item.record) };
   return {
     state: restartedState({ ...facts, pause: pauseOn(item, claim) }, waitsFrom, openedAt, membership),
     terms: null,
   };
+}
+
+/** Without a sentence only her veto stops deceived guardians, so outside trials no policy shortens the week (promise 2). */
+function shortestDelayOf({ needsMatch }: Target, { current }: Membership): number {
+  return needsMatch && current.policies.trial !== true ? LIMITS.recoveryDelaySeconds : 0;
 }
 
 /** A recovery's wait, after a new version, a pause or the guardians' restart of all waits (promises 2, 4 and 11). */

@@ -1,4 +1,5 @@
 /** Release conditions for heirs: the strictest policy since their claim opened (docs/protocol/inheritance.md). */
+import { isWordless } from '../../encryption/memorable/wordless-paths.js';
 import { LIMITS } from '../../limits.js';
 import type { Membership } from '../../membership/membership.js';
 import type { HeirPaper, InheritancePolicy, PathHeader } from '../../statements/backups.js';
@@ -83,12 +84,12 @@ export function policiesForHeirs<P extends KnownPolicy>(policies: readonly P[], 
 /** The conditions for heirs of a backup that has only a recovery path; null if the owner excludes heirs from it. */
 export function heirsTermsThroughRecovery(
   policies: readonly KnownPolicy[],
-  { membership }: Pick<HeirsRules, 'membership'>,
+  { membership, unlock = 'memorable' }: Pick<HeirsRules, 'membership'> & Partial<HeirsRules>,
   claimOpenedAt: number,
 ): HeirsTerms | null {
   const { heirs, approvals } = policyInForce(policies, membership, claimOpenedAt);
   if (!heirs) return null;
-  return { ...termsOf(undefined, { membership, unlock: 'memorable' }), approvals, isThroughRecovery: true };
+  return { ...termsOf(undefined, { membership, unlock }), approvals, isThroughRecovery: true };
 }
 
 /** The conditions for heirs on the path chosen by `claimedPath`; null if the owner excludes heirs from it. */
@@ -139,7 +140,7 @@ function mayBeShorter(later: number | undefined, earlier: number | undefined): b
 
 function termsOf(asked: InheritancePolicy | undefined, { membership, unlock }: HeirsRules): HeirsTerms {
   const { waitingSeconds = membership.policies.inheritanceWaitingSeconds, executors = [] } = asked ?? {};
-  const floor = unlock === 'quorum' ? LIMITS.shortestQuorumWaitingSeconds : LIMITS.shortestWaitingSeconds;
+  const floor = isWordless(unlock) ? LIMITS.shortestQuorumWaitingSeconds : LIMITS.shortestWaitingSeconds;
   return {
     waitingSeconds: membership.current.policies.trial === true ? waitingSeconds : Math.max(waitingSeconds, floor),
     approvals: asked?.approvals ?? 0,
