@@ -1,4 +1,5 @@
 /** Which of an owner's versions a claim may open, and from when it waits for each. Times are milliseconds since 1970. */
+import { isWordless } from '../encryption/memorable/wordless-paths.js';
 import { LIMITS } from '../limits.js';
 import type { Membership } from '../membership/membership.js';
 import type { Path } from '../statements/fields.js';
@@ -168,8 +169,8 @@ function deriveClaimedVersion(
     closedPaths: version.fallback?.closedPaths ?? [],
     isOlder: version.isCurrent && version.fallback !== null,
     isClaimable: unclaimable === null,
-    alongside: item.versions.filter((each) => each.isCurrent && each !== version).map((each) => each.manifestId),
-    guessCap: guessCapOf(claim.kind, on),
+    alongside: sharingGuesses(subject, on),
+    guessCap: guessCapOf(claim.kind, found),
     ...summaryOf(item, version),
   };
 }
@@ -253,7 +254,15 @@ function blocksDeletionSince({ kind, openedAt, ballots, claimId }: ClaimRecord, 
   return earliest(...ballots.map(({ votes }) => enoughApprovalsAt({ claimId, votes }, 1)));
 }
 
+/** An attempt on a path without words guesses nothing, so it uses up no guess at another version's sentence (promise 7). */
+function sharingGuesses({ item, version }: ItemVersion, on: Path): string[] {
+  const hasWords = ({ paths }: VersionState): boolean => !isWordless(paths[on]?.unlock ?? 'memorable');
+  return item.versions
+    .filter((each) => each.isCurrent && each !== version && hasWords(each))
+    .map((each) => each.manifestId);
+}
+
 /** Heirs get fewer guesses on the recovery path, whose memorable information was never meant for them (promise 9). */
-function guessCapOf(kind: ClaimKind, on: Path): number | null {
-  return claimRules(kind).isForHeirs && on === 'recovery' ? LIMITS.guessesOfHeirs : null;
+function guessCapOf(kind: ClaimKind, { on, path }: Pick<Target, 'on' | 'path'>): number | null {
+  return claimRules(kind).isForHeirs && on === 'recovery' && !isWordless(path.unlock) ? LIMITS.guessesOfHeirs : null;
 }

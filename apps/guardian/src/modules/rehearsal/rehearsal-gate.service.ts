@@ -54,8 +54,8 @@ export class RehearsalGateService {
     if ((await this.pending.findLocked(reader, [{ kind: 'backup', id: backupId }])).size > 0)
       throw attemptProblem('PARTS_NOT_HELD', "this guardian is still fetching the backup's record");
     const row = await this.backups.findNewestCommitted(reader, backupId);
-    if (row?.manifest_id !== manifestId || findHeader(row)?.paths.recovery === undefined)
-      throw backupProblem('BACKUP_NOT_FOUND', "only the newest version's recovery path can be rehearsed");
+    if (row?.manifest_id !== manifestId || findHeader(row)?.paths.recovery?.unlock !== 'memorable')
+      throw backupProblem('BACKUP_NOT_FOUND', "only the newest version's memorable information can be rehearsed");
     // A successor that is damaged or missing here must not reopen this version's guesses.
     const commits = listCommits(await this.statements.list(reader, { backup_id: backupId }, 'commit'));
     if (commits.some(({ backupVersion }) => backupVersion > row.backup_version))

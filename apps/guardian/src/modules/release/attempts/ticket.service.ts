@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import {
+  isWordless,
   decideTicket,
   ticketQuotaDecision,
   guessesLeft,
@@ -64,7 +65,7 @@ export class TicketService {
       const { last, limit, lastAttempt, ticketId } = counter;
       switch (decideTicket(counter, attempt)) {
         case 'grant':
-          if (backup.path.unlock === 'quorum') await this.requireFairShare(tx, attempt, last);
+          if (isWordless(backup.path.unlock)) await this.requireFairShare(tx, attempt, last);
           return this.sign(tx, attempt, (id) => this.attempts.spend(tx, attempt, limit, id));
         case 'repeat':
           return ticketId === null ? this.repeatUnsigned(tx, attempt) : this.textOf(tx, ticketId);
