@@ -1,7 +1,7 @@
 /** Applies the rules of inheritance to one version of an owner's item. Times are milliseconds since 1970. */
 import type { Membership } from '../membership/membership.js';
 import { memoryOf } from '../membership/memory.js';
-import { latest } from '../times.js';
+import { earliest, latest } from '../times.js';
 import { ballotsFor, findMatchedAt } from './by-name/backup-match.js';
 import { heirsTermsOn, strictest, type HeirsTerms } from './conditions/heirs-terms.js';
 import { earlierClaim } from './heirs/earlier-claim.js';
@@ -9,7 +9,7 @@ import { heirsBackupState } from './heirs/heirs-state.js';
 import { bounceInForce, effectiveHolds } from './heirs/waiting.js';
 import { deadlineOf, defaultsSince, findJoinedAt } from './owner/federation-history.js';
 import { extendedUntil } from './theft/overrides.js';
-import type { ClaimRecord, HeirsRecord } from './owner/records.js';
+import type { ClaimRecord, HeirsRecord, ItemRecord } from './owner/records.js';
 import type { BackupState } from './status/backup-state.js';
 import { isClosedByRejections } from './status/claim-state.js';
 import type { EarlierClaim } from './status/heirs-progress.js';
@@ -61,7 +61,7 @@ export function heirsVersionState(
     certified: heirs.certified.filter(({ body }) => body.backupId === backupId),
     bouncedAt: bounceInForce(heirs.bouncedAt.get(backupId) ?? null, version.policies, openedAt),
     signedBefore: item.lastTrustedSign(openedAt),
-    signedLast: item.signsOfLife().at(-1) ?? null,
+    signedLast: item.signsOfLife().at(-1) ?? findUnattendedStart(item.record),
     pause: pauseOn(item, claim),
     holds: effectiveHolds(heirs.holds),
     earlier: heirs.continues === null ? null : inheritedFrom(heirs.continues, target, viewpoint),
@@ -76,6 +76,10 @@ export function heirsVersionState(
   });
   return { state: { ...state, ...extension }, terms };
 }
+
+/** If she has never signed anything herself, the silence that she requires runs from the wallet's first backup. */
+const findUnattendedStart = ({ commits }: ItemRecord): number | null =>
+  earliest(...commits.filter(({ isUnattended }) => isUnattended === true).map(({ receivedAt }) => receivedAt));
 
 function warningOf({ warnedAt }: HeirsRecord, backupId: string) {
   const toldAt = warnedAt.get(backupId);

@@ -146,8 +146,14 @@ function signsOfLifeOf({ items }: SeenChain, now: number): OwnerAct[] {
 const attendedTakeOvers = (item: ItemRecord): OwnerAct[] =>
   takeOversOf(item).filter(({ isUnopened }) => isUnopened !== true);
 
+/** A wallet keeps its backup current for as long as it runs, also after her death (promise 5). */
+const attendedUpdates = ({ commits, policies }: ItemRecord): OwnerAct[] => [
+  ...commits.filter(({ isUnattended }) => isUnattended !== true),
+  ...policies.filter(({ body }) => body.isUnattended !== true),
+];
+
 const actsOf = (item: SeenItem, now: number): OwnerAct[] =>
-  [...item.commits, ...item.policies, ...item.deletions, ...attendedTakeOvers(item), ...item.otherActs].filter(
+  [...attendedUpdates(item), ...item.deletions, ...attendedTakeOvers(item), ...item.otherActs].filter(
     ({ by, notBefore }) => !isVoid(item, by, notBefore, now),
   );
 

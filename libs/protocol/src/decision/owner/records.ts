@@ -30,6 +30,8 @@ export interface OwnerAct {
 }
 
 export interface CommitAct extends OwnerAct, CommitFacts {
+  /** Whether a program signed it while its owner may have been absent. */
+  readonly isUnattended?: boolean;
   readonly manifestId: string;
   readonly backupVersion: number;
 }

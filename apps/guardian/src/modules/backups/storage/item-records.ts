@@ -107,6 +107,7 @@ function addAct(lists: ActLists, row: StatementRow): void {
     lists.commits.push({
       manifestId: body.manifestId,
       backupVersion: body.backupVersion,
+      isUnattended: body.isUnattended === true,
       ...act,
       ...commitFactsOf(row.text),
     });

@@ -50,14 +50,14 @@ export function renderNewHome(about: OwnerContext & { readonly home: Pick<AppHom
   return { subject: `Wardkeep: ${messages['subject.home']}`, text: `${paragraphs.join('\n\n')}\n` };
 }
 
-export function renderYearly(about: OwnerContext & { readonly offLink: string }): {
+export function renderYearly(about: OwnerContext & { readonly offLink: string; readonly isWordless?: boolean }): {
   readonly subject: string;
   readonly text: string;
 } {
   const { messages } = messagesIn(about.language);
   const paragraphs = [
     ...withLink(fill(messages.yearly, { federation: about.federation }), '/backups', about),
-    messages['act.yearly'],
+    messages[about.isWordless === true ? 'act.yearly.wordless' : 'act.yearly'],
     `${messages['yearly.off']}\n${about.offLink}`,
     ...closingOf(about),
   ];

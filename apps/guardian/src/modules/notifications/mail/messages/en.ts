@@ -202,6 +202,8 @@ export const en = {
     '1. Ask two of your guardians whether this address is right. Use contacts that you already have, because anybody can send an email like this one.\n2. Open Wardkeep as you did before, from its icon or at the address on your recovery kit, and export your keys. Type no secret words there.\n3. Import the keys here:',
   'act.yearly':
     '1. Check in. If your guardians do not hear from you for much over a year, your heirs would have to wait twice as long.\n2. Test your memorable information or secret phrase, while you can still choose a new one.\n\nIf you no longer have that device, recover your backup on a new one.',
+  'act.yearly.wordless':
+    'Check in. If your guardians do not hear from you for much over a year, your heirs may have to wait longer.\n\nIf you no longer have that device, recover your backup on a new one.',
   'act.will.open':
     'If this was you, open Wardkeep on the new device within 30 days after that date. If not, open this page on the device that holds your plan, and stop the claim:',
   'act.will.ready':

@@ -209,6 +209,8 @@ export const es: Messages = {
     '1. Pregunte a dos de sus guardianes si esta dirección es correcta. Use los contactos que ya tiene, porque cualquiera puede enviar un correo como este.\n2. Abra Wardkeep como lo hacía antes, desde su icono o en la dirección de su kit de recuperación, y exporte sus claves. No escriba allí palabras secretas.\n3. Importe las claves aquí:',
   'act.yearly':
     '1. Confirme que sigue aquí. Si sus guardianes pasan bastante más de un año sin noticias suyas, sus herederos tendrían que esperar el doble.\n2. Ponga a prueba su información memorable o su frase secreta, mientras aún puede elegir otra.\n\nSi ya no tiene ese dispositivo, recupere su copia en uno nuevo.',
+  'act.yearly.wordless':
+    'Confirme que sigue aquí. Si sus guardianes pasan bastante más de un año sin noticias suyas, puede que sus herederos tengan que esperar más.\n\nSi ya no tiene ese dispositivo, recupere su copia en uno nuevo.',
   'act.will.open':
     'Si fue usted, abra Wardkeep en el nuevo dispositivo en los 30 días siguientes a esa fecha. Si no, abra esta página en el dispositivo que tiene su plan y detenga la solicitud:',
   'act.will.ready':

@@ -1,17 +1,19 @@
 import { Injectable } from '@nestjs/common';
 import { fromUtf8, utf8 } from '@wardkeep/crypto/internal';
-import { isReached } from '@wardkeep/protocol/internal';
+import { isLockedByName, isReached } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { Clock } from '../../../../platform/clock/clock.js';
 import { Database } from '../../../../platform/database/index.js';
 import { type Delivery, OutboxService } from '../../../../platform/outbox/outbox.service.js';
 import { SettingsRepository } from '../../../../platform/settings/settings.repository.js';
 import { BackupRepository, type BackupRow } from '../../../backups/storage/backup.repository.js';
+import { findBody, findHeader } from '../../../backups/storage/stored-backup.js';
 import { ClaimExpiryWorker } from '../../../claims/retention/claim-expiry.worker.js';
 import { WindingDownService } from '../../../federation/winding-down/winding-down.service.js';
 import { FederationService } from '../../../membership/federation.service.js';
 import { AgreedClockService } from '../../../peers/agreed-clock.service.js';
 import { ReadinessGuardService } from '../../../peers/readiness-guard.service.js';
+import { StatementRepository } from '../../../statements/statement.repository.js';
 import { NotificationRepository } from '../../queue/notification.repository.js';
 import { RecipientsService } from '../../queue/recipients.service.js';
 import { MailQueueService } from '../mail-queue.service.js';
@@ -46,6 +48,7 @@ export class YearlyMailService {
     private readonly readiness: ReadinessGuardService,
     private readonly windingDown: WindingDownService,
     private readonly backups: BackupRepository,
+    private readonly statements: StatementRepository,
     private readonly people: RecipientsService,
     private readonly sender: MailSenderService,
     private readonly notifications: NotificationRepository,
@@ -68,7 +71,8 @@ export class YearlyMailService {
     const owners = await this.backups.listOwners(this.database, after, BATCH);
     const rows: BackupRow[] = [];
     for (const owner of owners) rows.push(...(await this.backups.listOwned(this.database, owner)));
-    const ids = rows.filter((row) => isYearOld(row, now)).map((row) => row.manifest_id);
+    const ids: string[] = [];
+    for (const row of rows) if (await this.#isYearOld(row)) ids.push(row.manifest_id);
     const check = { kind: 'yearly-check', destination: SUBJECT, payload: utf8(JSON.stringify(ids)) };
     await this.database.write(async (tx) => {
       if (after === '') await this.notifications.dropBefore(tx, SUBJECT, now - YEAR_MS);
@@ -80,8 +84,8 @@ export class YearlyMailService {
   async #findRound(now: number): Promise<z.infer<typeof Round>> {
     const text = await this.settings.find('yearly-mail');
     const round = text === null ? null : Round.parse(JSON.parse(text));
-    const isCurrent = round !== null && (round.after !== null || Math.abs(now - round.startedAt) < ROUND_MS);
-    return isCurrent ? round : { startedAt: now, after: '' };
+    const isRunning = round !== null && (round.after !== null || Math.abs(now - round.startedAt) < ROUND_MS);
+    return isRunning ? round : { startedAt: now, after: '' };
   }
 
   async #check({ payload }: Delivery): Promise<void> {
@@ -94,10 +98,26 @@ export class YearlyMailService {
   /** The address of a version's owner, unless this node already knows that it needs no mail. */
   async #findDue(manifestId: string) {
     const row = await this.backups.find(this.database, manifestId);
-    if (row === null || !isYearOld(row, this.clock.now())) return null;
+    if (row === null || !(await this.#isYearOld(row))) return null;
     const address = await this.people.findOwnerAddress(row.policy_id);
     if (address === null || this.#isRecent(await this.single.findSentAt(yearlyMail(address.mail)))) return null;
-    return (await this.off.isOff(address.mail)) ? null : { ...address, policyId: row.policy_id };
+    return (await this.off.isOff(address.mail))
+      ? null
+      : { ...address, policyId: row.policy_id, ownerKey: row.owner_key };
+  }
+
+  /** A renewal is a check-in and a rehearsal in one, so the year runs from the newest version that she saved herself. */
+  async #isYearOld(row: BackupRow): Promise<boolean> {
+    const yearAgo = this.clock.now() - YEAR_MS;
+    if (!isCurrent(row)) return false;
+    if (isReached(row.committed_at, yearAgo)) return true;
+    if (row.backup_version === 1 || hasWords(row)) return false;
+    const commits = await this.statements.list(this.database, { backup_id: row.backup_id }, 'commit');
+    const attended = commits.findLast(({ text }) => {
+      const body = findBody(text);
+      return body?.type !== 'commit' || body.isUnattended !== true;
+    });
+    return isReached((attended ?? commits[0])?.received_at ?? null, yearAgo);
   }
 
   #isRecent(sentAt: number | null): boolean {
@@ -121,14 +141,20 @@ export class YearlyMailService {
     const { manifestId, hasWaited } = Message.parse(JSON.parse(fromUtf8(payload)));
     const due = await this.#findDue(manifestId);
     if (due === null || (await this.off.collect(due.mail, signal))) return;
-    const { mail: to, language, policyId } = due;
+    const { mail: to, language, policyId, ownerKey } = due;
     const saveSent = (at: number) => this.database.write((tx) => this.single.saveSent(tx, yearlyMail(to), at));
     const { sentAt, waitMs } = await this.single.collect(yearlyMail(to), signal);
     if (sentAt !== null && this.#isRecent(sentAt)) return saveSent(sentAt);
     if (waitMs > 0 && !hasWaited) return this.#queue(manifestId, to, waitMs);
     const sender = await this.sender.get();
     const [{ ownUrl }, token] = [sender.links, this.off.tokenOf(policyId)];
-    const written = renderYearly({ ...sender, language, offLink: offPageOf(ownUrl, token) });
+    const owned = (await this.backups.listOwned(this.database, ownerKey)).filter(isCurrent);
+    const written = renderYearly({
+      ...sender,
+      language,
+      isWordless: !owned.some(hasWords),
+      offLink: offPageOf(ownUrl, token),
+    });
     const [headers, hidden] = [unsubscribeHeaders(ownUrl, token), { [to]: '[recipient]', [token]: '[link]' }];
     // A mailbox that does not exist is tried again next year, not next week.
     await this.queues.send('notices', { to, ...written, headers, hidden }, signal);
@@ -136,6 +162,6 @@ export class YearlyMailService {
   }
 }
 
-/** A renewal is a check-in and a rehearsal in one, so the year runs from the newest version. */
-const isYearOld = (row: BackupRow, now: number): boolean =>
-  row.status === 'committed' && row.delete_at === null && isReached(row.committed_at, now - YEAR_MS);
+const isCurrent = (row: BackupRow): boolean => row.status === 'committed' && row.delete_at === null;
+
+const hasWords = (row: BackupRow): boolean => !isLockedByName(findHeader(row) ?? { paths: {} });
