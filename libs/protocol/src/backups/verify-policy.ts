@@ -125,8 +125,8 @@ export function requireValidInheritancePolicy(
 }
 
 /** Whether guardians below the version floor would reject a policy. */
-export const needsVersionFloor = ({ isChoice, paths }: Body<'policy'>): boolean =>
-  isChoice === true || paths.inheritance?.namesNobody === true;
+export const needsVersionFloor = ({ isChoice, isUnattended, paths }: Body<'policy'>): boolean =>
+  isChoice === true || isUnattended === true || paths.inheritance?.namesNobody === true;
 
 /** A guardian that cannot read the plan would have to rely on the others. */
 function requirePlanForEach(body: Body<'policy'>, config: SealedConfig): void {

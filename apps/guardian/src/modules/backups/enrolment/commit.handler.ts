@@ -77,7 +77,8 @@ export class CommitHandler implements StatementHandler<'commit'> {
     if (!isFirst || epoch !== current.epoch) return commit;
     if (!hasFreshReceipts(commit, current.size, context.receivedAt))
       throw backupProblem('BACKUP_SUPERSEDED', 'the receipts of this commit have expired: enrol a new version');
-    if (commit.holders.length < current.size.minReceipts) await this.floor.ensure();
+    if (commit.holders.length < current.size.minReceipts || commit.body.isUnattended === true)
+      await this.floor.ensure();
     return commit;
   }
 

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import {
+  isLockedByName,
   needsVersionFloor,
   parseEnvelopeOf,
   type EnrolmentRequest,
@@ -71,7 +72,8 @@ export class StagingService {
     }
     const prepared = await this.prepare({ ...statements, manifest }, await payload.read());
     if (known !== null) return known;
-    if (needsVersionFloor(prepared.enrolment.policy.body)) await this.floor.ensure();
+    if (needsVersionFloor(prepared.enrolment.policy.body) || isLockedByName(manifest.body.header))
+      await this.floor.ensure();
     const tokenKey = await this.tokenOf(invite, prepared);
     const holders = await this.holdersOf(receipts, prepared);
     await this.reserveDisk(prepared.storedBytes);
