@@ -1,6 +1,7 @@
 /** The evidence that a will belongs to the claimant of a recovery, who cannot open it. Times are milliseconds since 1970. */
+import { isLockedByName } from '../encryption/memorable/wordless-paths.js';
 import { earliest } from '../times.js';
-import { reachable, takeOversOf } from './owner/key-chain.js';
+import { isTakenByName, reachable, takeOversOf } from './owner/key-chain.js';
 import type { ItemState, OwnerState } from './owner/owner-state.js';
 import type { ClaimRecord } from './owner/records.js';
 import type { VersionState } from './owner/versions.js';
@@ -48,13 +49,14 @@ export function willLinkOf(item: ItemState, owner: OwnerState, claim: ClaimRecor
 
 /**
  * Finds when the claim opened and took over a version that was signed by the will's key, or by a key that succeeded it in the
- * same way. Who held that backup is irrelevant: anyone can plant one and hand it to any key.
+ * same way. Who held that backup is irrelevant: anyone can plant one and hand it to any key. A version that is locked
+ * by a name proves nothing, not even as a link: whoever knows her number could otherwise reach her will.
  */
 function findProof(item: ItemState, owner: OwnerState, { claimId, covers }: ClaimRecord) {
   const recoveries = owner.items.flatMap(({ record }) =>
     takeOversOf(record).flatMap((act) => {
       const opened = record.commits.find(({ manifestId }) => manifestId === act.manifestId);
-      if (opened === undefined || act.isUnopened === true) return [];
+      if (opened === undefined || act.isUnopened === true || isTakenByName(record, act)) return [];
       return [{ ...act, madeBy: opened.by, isInForce: record.ownerKey === act.by }];
     }),
   );
@@ -63,7 +65,11 @@ function findProof(item: ItemState, owner: OwnerState, { claimId, covers }: Clai
   );
   const proofs = recoveries.filter((each) => each.claimId === claimId && each.isInForce && keys.has(each.madeBy));
   const isProof = ({ isCurrent, paths, manifestId, madeBy }: VersionState): boolean =>
-    isCurrent && paths.recovery !== undefined && covers.has(manifestId) && keys.has(madeBy);
+    isCurrent &&
+    paths.recovery !== undefined &&
+    !isLockedByName({ paths }) &&
+    covers.has(manifestId) &&
+    keys.has(madeBy);
   return {
     provenAt: earliest(...proofs.map(({ receivedAt }) => receivedAt)),
     hasBackup: owner.items.some(({ versions }) => versions.some(isProof)),

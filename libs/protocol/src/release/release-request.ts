@@ -96,6 +96,8 @@ interface OwnerKeyFields {
   readonly path: Path;
   readonly backupId: BackupId;
   readonly newOwnerKey: SigningKeyText;
+  /** Whether the version is locked by a name. */
+  readonly isByName?: boolean;
 }
 
 /** Signs the statement by which a released claim replaces the owner key. `now` is in milliseconds since 1970. */
@@ -105,8 +107,8 @@ export function buildOwnerKey(
   keys: ClaimKeys,
   now: number,
 ): ParsedStatement<'owner-key'> {
-  const { claimId, manifestId, path, backupId, newOwnerKey } = wanted;
-  const body = { claimId, manifestId, path, backupId, newOwnerKey };
+  const { claimId, manifestId, path, backupId, newOwnerKey, isByName } = wanted;
+  const body = { claimId, manifestId, path, backupId, newOwnerKey, ...(isByName === true && { isByName }) };
   return signStatement<'owner-key'>(
     { type: 'owner-key', ...commonFields(config, 'claimant', keys.session, now), ...body },
     keys.session,
@@ -122,13 +124,15 @@ type OwnerKeyChange = VerifiedStatement<'owner-key'>;
  */
 export function verifyOwnerKey(
   statement: ParsedStatement<'owner-key'>,
-  expected: ExpectedClaimant,
+  expected: ExpectedClaimant & Pick<OwnerKeyFields, 'isByName'>,
   backupId: string,
 ): OwnerKeyChange {
   requireEpochStarted(statement.body, expected.membership);
   const verified = verifyParsed(statement, signersOf(expected));
   requireSubject(verified.body, expected);
   if (verified.body.backupId !== backupId) throw new ProtocolError('WRONG_SUBJECT', 'owner key is for another backup');
+  if ((verified.body.isByName ?? false) !== (expected.isByName ?? false))
+    throw new ProtocolError('WRONG_SUBJECT', 'owner key must say whether the version is locked by a name');
   return verified;
 }
 

@@ -85,4 +85,6 @@ export const ownerKey = defineStatement('owner-key', 'claimant', {
   path: pathField,
   backupId: backupIdField,
   newOwnerKey: signingKeyField,
+  /** The version was locked by a name, so opening it proved no secret. The statement outlives the manifest that says so. */
+  isByName: z.literal(true).optional(),
 });

@@ -71,7 +71,8 @@ export class OwnerKeyHandler implements StatementHandler<'owner-key'> {
       requireReleasable(snapshot, manifestId, this.clock.now());
     const { row, header } = await this.backupOf(manifestId, snapshot);
     const keys = { sessionKey: claim.session_key, claimKey: header.claimKey };
-    return verifyOwnerKey(statement, { membership, claimId, manifestId, path: claim.path, ...keys }, row.backup_id);
+    const expected = { membership, claimId, manifestId, path: claim.path, isByName: header.unlock === 'name' };
+    return verifyOwnerKey(statement, { ...expected, ...keys }, row.backup_id);
   }
 
   async apply(tx: Tx, { body }: VerifiedStatement<'owner-key'>, context: ApplyContext): Promise<void> {

@@ -248,6 +248,7 @@ async function prepare(
     path,
     backupId,
     newOwnerKey: publicKeyText(key),
+    isByName: backup.manifest.body.header.paths.recovery?.unlock === 'name',
   };
   const signers = { session: claim.session.signing, claimKey: correct.keys.claimKey };
   const statement = buildOwnerKey(

@@ -1,4 +1,5 @@
 /** Links owner keys by take-overs, to tell which items belong to one person. */
+import { isLockedByName } from '../../encryption/memorable/wordless-paths.js';
 import type { KeyChange } from './owner-history.js';
 import type { ItemRecord, OwnerAct, TakeOverAct } from './records.js';
 
@@ -62,6 +63,10 @@ function keysOfDevice(key: string, changes: readonly KeyChange[]): string[] {
 /** The take-overs that took effect. If a claimant signs two new owner keys, the first wins. */
 export const takeOversOf = ({ takeOvers }: ItemRecord): readonly TakeOverAct[] =>
   takeOvers.filter((each) => takeOvers.find(({ claimId }) => claimId === each.claimId) === each);
+
+/** Whether a claimant took an item over without knowing any secret of its owner's. */
+export const isTakenByName = ({ versions }: ItemRecord, { isByName, manifestId }: TakeOverAct): boolean =>
+  isByName === true || versions.some((each) => each.manifestId === manifestId && isLockedByName(each));
 
 /** The first commit and the take-overs, oldest first. */
 function holdersOf(item: ItemRecord): readonly (OwnerAct | TakeOverAct)[] {

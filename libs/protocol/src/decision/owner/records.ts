@@ -49,6 +49,8 @@ export interface TakeOverAct extends OwnerAct {
   readonly manifestId: string;
   /** True for a will. */
   readonly isUnopened?: boolean;
+  /** True if the version was locked by a name. Read it with `isTakenByName`. */
+  readonly isByName?: boolean;
 }
 
 /** A committed version that this node holds. */

@@ -117,6 +117,7 @@ function addAct(lists: ActLists, row: StatementRow): void {
   else if (isTakeOver(body))
     lists.takeOvers.push({
       isUnopened: body.type === 'will-owner-key',
+      isByName: body.type === 'owner-key' && body.isByName === true,
       claimId: body.claimId,
       manifestId: body.manifestId,
       ...act,
