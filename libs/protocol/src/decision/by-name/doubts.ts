@@ -1,7 +1,7 @@
 /** When a matched backup may still hold a seed that someone else chose (docs/protocol/by-name.md#doubts). */
 import { earliest } from '../../times.js';
 import type { ClaimedVersion } from '../claimed-versions.js';
-import { keyChainsOf, keyChangesOf, takeOversOf } from '../owner/key-chain.js';
+import { keyChangesOf, provenChangesOf, reachable, takeOversOf } from '../owner/key-chain.js';
 import { madeAt, type ClaimRecord, type ItemRecord } from '../owner/records.js';
 import type { SeedDoubt } from '../seed-doubt.js';
 import { countedMatches } from './backup-match.js';
@@ -41,23 +41,19 @@ function doSeveralOwnersFit(versions: readonly ClaimedVersion[], claim: ClaimRec
   const fits = ({ backupId, byName }: ClaimedVersion): boolean =>
     byName !== null &&
     claim.ballots.some((each) => each.config.size.hasRecoverQuorum(countedMatches(each, claim, backupId).keys()));
-  const fitting = new Set(versions.filter(fits).map(({ backupId }) => backupId));
-  if (fitting.size < 2) return false;
-  const items = [...new Set(versions.map(({ record }) => record))].map((item) => beforeTakeOver(item, claim));
-  return keyChainsOf(items).filter((chain) => chain.items.some(({ backupId }) => fitting.has(backupId))).length > 1;
+  const items = [...new Set(versions.map(({ record }) => record))];
+  const [first, ...others] = versions.filter(fits).map(({ record }) => holderBefore(record, claim));
+  if (first === undefined) return false;
+  // A take-over by name may have been of a planter's backup, and this claim installs one key on all that it opens.
+  const links = provenChangesOf(items).filter(({ claimId }) => claimId !== claim.claimId);
+  const hers = reachable(first, (key) =>
+    links.filter(({ from, to }) => from === key || to === key).flatMap(({ from, to }) => [from, to]),
+  );
+  return others.some((key) => !hers.has(key));
 }
 
-/** A recovery installs one key on all that it opens, which would make a planter and his victim one owner. */
-function beforeTakeOver(item: ItemRecord, { claimId }: ClaimRecord): ItemRecord {
-  const isOthers = (each: { readonly claimId: string }): boolean => each.claimId !== claimId;
-  const own = keyChangesOf(item).find((each) => each.backupId === item.backupId && !isOthers(each));
-  return {
-    ...item,
-    ownerKey: own?.from ?? item.ownerKey,
-    takeOvers: item.takeOvers.filter(isOthers),
-    history: item.history && { ...item.history, keyChanges: item.history.keyChanges.filter(isOthers) },
-  };
-}
+const holderBefore = (item: ItemRecord, { claimId }: ClaimRecord): string =>
+  keyChangesOf(item).find((each) => each.backupId === item.backupId && each.claimId === claimId)?.from ?? item.ownerKey;
 
 /**
  * An app renews what it has recovered, unless it doubts the seed. That doubt must outlast the claim: if she loses her next

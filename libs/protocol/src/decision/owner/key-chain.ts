@@ -32,6 +32,7 @@ export function keyChainsOf(items: readonly ItemRecord[]): KeyChain[] {
 function chainOf(items: readonly ItemRecord[], keys: ReadonlySet<string>): KeyChain {
   const holders = new Map(items.map((item) => [item.backupId, holdersOf(item)]));
   const changes = items.flatMap(keyChangesOf);
+  const proven = provenChangesOf(items);
   return {
     id: [...keys].sort().join(),
     items,
@@ -39,10 +40,40 @@ function chainOf(items: readonly ItemRecord[], keys: ReadonlySet<string>): KeyCh
       // Guardians accept a statement only from the key that holds the item which it names.
       if (backupId === item.backupId) return true;
       if (!keys.has(by)) return isUnplaced;
+      if (proven.length < changes.length && !keysWithSay(item, changes, proven).has(by)) return false;
       const holder = holders.get(item.backupId)?.findLast(({ receivedAt }) => receivedAt <= notBefore)?.by;
       return holder === undefined || !isSuccessorKey(holder, by, changes);
     },
   };
+}
+
+/** The key changes of some items, without those by a version that is locked by a name. */
+export function provenChangesOf(items: readonly ItemRecord[]): KeyChange[] {
+  const byName = new Set(
+    items.flatMap((item) =>
+      item.takeOvers.filter((act) => isTakenByName(item, act)).map(({ claimId }) => `${item.backupId}/${claimId}`),
+    ),
+  );
+  return items.flatMap(keyChangesOf).filter(({ backupId, claimId }) => !byName.has(`${backupId}/${claimId}`));
+}
+
+/**
+ * She may take over a planted backup, to move its funds. That joins the planter's key to her chain, but must give neither it nor
+ * its other successors a say over her items (promise 7). So a take-over by name leads from the former key to the new one, and
+ * back only for items that the new key enrols, which keep what the former key had said before (promise 3).
+ */
+function keysWithSay(
+  item: ItemRecord,
+  changes: readonly KeyChange[],
+  proven: readonly KeyChange[],
+): ReadonlySet<string> {
+  const holders = holdersOf(item).map(({ by }) => by);
+  const before = (all: readonly KeyChange[], key: string) => all.filter(({ to }) => to === key).map(({ from }) => from);
+  const after = (key: string) => changes.filter(({ from }) => from === key).map(({ to }) => to);
+  const linked = [...holders, item.ownerKey].flatMap((start) => [
+    ...reachable(start, (key) => [...after(key), ...before(proven, key)]),
+  ]);
+  return new Set([...linked, ...reachable(holders[0] ?? item.ownerKey, (key) => before(changes, key))]);
 }
 
 /** Whether take-overs lead from the device of a former key to another key. */

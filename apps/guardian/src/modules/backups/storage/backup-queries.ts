@@ -139,6 +139,16 @@ export const queries = {
       .where('s.type', '=', 'release'),
   ),
 
+  matchedKeys: precompile((lookupTags: readonly Uint8Array[]) =>
+    kysely
+      .selectFrom('backups as b')
+      .innerJoin('statements as s', 's.backup_id', 'b.backup_id')
+      .select('b.owner_key')
+      .distinct()
+      .where('b.lookup_tag', 'in', lookupTags)
+      .where('s.type', '=', 'backup-match'),
+  ),
+
   former: precompile((lookupTag: Uint8Array, ownerKeys: readonly string[] | null, limit: number) => {
     const since = kysely.fn.min('committed_at');
     return kysely

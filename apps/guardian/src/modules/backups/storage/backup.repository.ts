@@ -157,6 +157,11 @@ export class BackupRepository {
     return (await reader.all(queries.releasedKeys(lookupTags), OWNER_KEY)).map((row) => row.owner_key);
   }
 
+  /** The owner keys of the backups under some identities that a guardian has matched to any claim. */
+  async listMatchedKeys(reader: Reads, lookupTags: readonly Uint8Array[]): Promise<string[]> {
+    return (await reader.all(queries.matchedKeys(lookupTags), OWNER_KEY)).map((row) => row.owner_key);
+  }
+
   /** Sorted ids of all committed versions. Paged, because a row costs several times the memory of its id. */
   async listCommittedIds(reader: Reads): Promise<StatementId[]> {
     const page = committedByKey.select('manifest_id').orderBy('manifest_id').limit(IDS_PER_PAGE);

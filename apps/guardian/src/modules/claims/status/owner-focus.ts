@@ -49,7 +49,12 @@ export class OwnerFocus implements OwnerFilter {
     if (keys.length < ranked.length) this.nextFrom = from + keys.length;
     else if (from === 0) return null;
     this.wasUsed = true;
-    return [...new Set([...keys, ...(await this.#readLinked())])];
+    // Each page must know whether backups of several owners fit.
+    const [linked, matched] = await together([
+      this.#readLinked(),
+      this.backups.listMatchedKeys(this.reader, this.tags),
+    ]);
+    return [...new Set([...keys, ...linked, ...matched])];
   }
 
   async #readLinked(): Promise<string[]> {
