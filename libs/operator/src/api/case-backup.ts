@@ -28,7 +28,9 @@ export const caseBackup = z.object({
   /** When the owner key deleted this version; null if no deletion stands. */
   deletedAt: timestampField.nullable(),
   /** Why `isSuperseded` is set. `after-release`: the version was committed after a release to this claim. */
-  unclaimable: z.enum(['replaced', 'deleted', 'after-release']).nullable(),
+  unclaimable: z.enum(['replaced', 'deleted', 'after-release', 'loosened']).nullable(),
+  /** Present if the owner dropped its sentence too recently for this claim: a claim opened from then on needs none. */
+  claimAgainAt: timestampField.optional(),
   /** Set if guardians lost a newer version, and brought this one back for new claims. */
   isOlder: z.boolean().optional(),
   /** The owner's contact details. Untrusted: written by the backup's creator. */

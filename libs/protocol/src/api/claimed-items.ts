@@ -33,6 +33,8 @@ export const claimedBackup = z.object({
   voidDeletedAt: timestampField.optional(),
   /** Set if guardians lost a newer version, and brought this one back. */
   isOlder: z.boolean().optional(),
+  /** Present if the owner has since dropped this version's sentence: a claim opened from then on needs none. */
+  claimAgainAt: timestampField.optional(),
   /** Set if an override covers this version, also during its delay. */
   isVoid: z.boolean().optional(),
   /** Present if the claimant must move the funds of this version's seeds to new ones. */

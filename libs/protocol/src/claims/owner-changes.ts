@@ -1,7 +1,9 @@
 /** Which acts of an owner key guardians announce to the owner, in case a thief signed them (promise 6). */
+import { hasWords } from '../decision/by-name/dropped-sentence.js';
 import { looserForHeirs } from '../decision/conditions/heirs-terms.js';
 import { policyInForce } from '../decision/conditions/policy-in-force.js';
 import type { CommitAct, ItemRecord, PolicyAct } from '../decision/owner/records.js';
+import { isLockedByName } from '../encryption/memorable/wordless-paths.js';
 import type { Membership } from '../membership/membership.js';
 import { PATHS } from '../statements/fields.js';
 
@@ -15,6 +17,14 @@ export function isAnnouncedReplacement({ commits, versions, takeOvers }: ItemRec
   const recovery = takeOvers.findLast(({ by, isUnopened }) => by === commit.by && isUnopened !== true);
   if (recovery === undefined || commit.receivedAt > recovery.receivedAt + OWN_RENEWAL_MS) return true;
   return commits.some((each) => isEarlier(each) && each.by === commit.by && each.receivedAt >= recovery.receivedAt);
+}
+
+/** Whether a commit drops the words of the version before it, which is a loosening. */
+export function dropsSentence({ versions }: ItemRecord, { manifestId, backupVersion }: CommitAct): boolean {
+  const earlier = versions.filter((each) => each.backupVersion < backupVersion);
+  const [last] = earlier.toSorted((a, b) => b.backupVersion - a.backupVersion);
+  const own = versions.find((each) => each.manifestId === manifestId);
+  return own !== undefined && isLockedByName(own) && last !== undefined && hasWords(last);
 }
 
 /** The policy that another one replaces. That of an uncommitted renewal never counted, so it hides no change. */

@@ -5,6 +5,7 @@ import type { Membership } from '../membership/membership.js';
 import type { Path } from '../statements/fields.js';
 import { earliest, latest } from '../times.js';
 import { byNameOf, needsMatch, type ByName } from './by-name/backup-match.js';
+import { findKeepingDrop, findPendingDrop } from './by-name/dropped-sentence.js';
 import type { HeirsTerms } from './conditions/heirs-terms.js';
 import { heirsVersionState, termsForHeirs } from './heirs-version.js';
 import { isCommittedAfter, versionNumberOf, type Opening } from './owner/fresh-start.js';
@@ -29,6 +30,8 @@ import {
 } from './theft/dispute.js';
 import { claimedPath, claimRules, type ClaimKind } from './votes/claim-rules.js';
 
+type Supersession = 'replaced' | 'after-release' | 'loosened';
+
 /** One version under one claim. */
 export interface ClaimedVersion extends VersionSummary, Pick<Target, 'on' | 'path'> {
   readonly state: BackupState;
@@ -46,8 +49,13 @@ export interface ClaimedVersion extends VersionSummary, Pick<Target, 'on' | 'pat
   /** When the overrides that this claim needs take effect, or null. */
   readonly overriddenAt: number | null;
   readonly isClaimable: boolean;
-  /** `after-release`: the owner committed it after a release to this claim, or to one that it continues. */
-  readonly unclaimable: null | 'replaced' | 'deleted' | 'after-release';
+  /**
+   * `after-release`: the owner committed it after a release to this claim, or to one that it continues. `loosened`: she
+   * dropped its sentence too recently.
+   */
+  readonly unclaimable: null | 'deleted' | Supersession;
+  /** On both versions of such a loosening: the time from which a new claim needs no words. Otherwise null. */
+  readonly claimAgainAt: number | null;
   /** On an item's last version under the claimed name: when a renewal moved the item to another name. Otherwise null. */
   readonly renamedAt: number | null;
   /** Whether it is current only because guardians dropped a renewal. To earlier claims it stays `replaced`. */
@@ -70,7 +78,7 @@ export function lineageOf(claim: ClaimRecord): ClaimRecord[] {
 
 /** Whether a claim has opened a version's item, or could still open it. */
 export const isAtStake = ({ unclaimable, state }: ClaimedVersion): boolean =>
-  unclaimable !== 'after-release' || state.status === 'released';
+  (unclaimable !== 'after-release' && unclaimable !== 'loosened') || state.status === 'released';
 
 function findPath(kind: ClaimKind, { paths, fallback }: VersionState): Pick<Target, 'on' | 'path'> | null {
   const on = claimedPath(kind, paths);
@@ -133,13 +141,18 @@ function deriveClaimedVersion(
   const found = findPath(history.claim.kind, version);
   if (found === null) return null;
   const { on, path } = found;
-  const supersession = findSupersession(subject, history);
+  const kept = findKeepingDrop(item, version, history.claim, history.ownOpenings);
+  const supersession = findSupersession(subject, history, kept !== null);
   const released = supersession === null ? isReleasedTo(history, version) : isAnyVersionReleasedTo(history, item);
   const unblockedAt = released || supersession !== null ? null : findUnblockedAt(item.record);
   const correction = supersession === null ? findCorrection(item.record, history.claim) : null;
   const waitsFrom = latest(earliestWaitStart(subject, history), unblockedAt, correction?.at);
   const uncorrected = correction && withBindingPolicies(subject, { ...history, lastDay: correction.formerDay });
-  const bound = { item, version: withBindingPolicies(subject, history), needsMatch: needsMatch(version) };
+  const bound = {
+    item,
+    version: withBindingPolicies(subject, history),
+    needsMatch: needsMatch(version) || kept !== null,
+  };
   const asked = { ...bound, on, path, released, waitsFrom, uncorrected };
   const opposed = withDisputeAsVeto(subject, history.claim, viewpoint.now);
   const { target, claim } = withExclusionAsVeto(asked, opposed, viewpoint.membership);
@@ -158,6 +171,7 @@ function deriveClaimedVersion(
     isDisputed:
       vetoedBy.length > 0 && item.filterEffective(history.claim.vetoes).every((each) => isDoubted(item.record, each)),
     unclaimable,
+    claimAgainAt: (supersession === 'loosened' ? findPendingDrop(item, version, claim) : kept)?.endsAt ?? null,
     renamedAt: renaming?.version === version ? renaming.at : null,
     state: derived.state,
     committedAt: version.committedAt,
@@ -198,10 +212,11 @@ const isAnyVersionReleasedTo = ({ releases }: ClaimHistory, item: ItemState): bo
   releases.some((each) => versionNumberOf(item, each) !== undefined);
 
 /** A claim opens neither a version that the owner has replaced, nor one that she made to shut the claim out (promise 4). */
-function findSupersession(subject: ItemVersion, history: ClaimHistory): 'replaced' | 'after-release' | null {
-  if (!subject.version.isCurrent && !mayFetchAgain(subject, history)) return 'replaced';
+function findSupersession(subject: ItemVersion, history: ClaimHistory, isKept: boolean): Supersession | null {
+  if (!subject.version.isCurrent && !isKept && !mayFetchAgain(subject, history)) return 'replaced';
   if (isOpenedBeforeFallback(history.claim, subject.version)) return 'replaced';
-  return isBarredByFreshStart(subject, history) ? 'after-release' : null;
+  if (isBarredByFreshStart(subject, history)) return 'after-release';
+  return findPendingDrop(subject.item, subject.version, history.claim) === null ? null : 'loosened';
 }
 
 /**

@@ -92,6 +92,7 @@ export class CaseBackupService {
       deletedAt: backup.deletedAt,
       renamedAt: backup.renamedAt,
       unclaimable: backup.unclaimable,
+      ...(backup.claimAgainAt !== null && { claimAgainAt: backup.claimAgainAt }),
       ...(backup.isOlder && { isOlder: true }),
       contact: await this.contactOf(backup, snapshot),
       ...(await this.describeMatching(backup, snapshot)),

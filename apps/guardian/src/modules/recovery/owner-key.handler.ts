@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import {
+  type Body,
   isLatePause,
   latest,
   verifyOwnerKey,
@@ -75,14 +76,14 @@ export class OwnerKeyHandler implements StatementHandler<'owner-key'> {
     return verifyOwnerKey(statement, { ...expected, ...keys }, row.backup_id);
   }
 
-  async apply(tx: Tx, { body }: VerifiedStatement<'owner-key'>, context: ApplyContext): Promise<void> {
+  async apply(tx: Tx, { id, body }: VerifiedStatement<'owner-key'>, context: ApplyContext): Promise<void> {
     const { backupId, newOwnerKey, claimId, manifestId } = body;
     // If a claimant signs two new owner keys, the first one wins.
     if (context.conflicts.length > 0) return;
     const row = await this.backups.findNewestCommitted(tx, backupId);
     if (row === null) throw claimProblem('BACKUP_NOT_FOUND', 'the owner key refers to an unknown backup');
     // Otherwise old or leaked memorable information could take over a backup that was rotated away from it.
-    if (!(await this.isCurrent(tx, row, manifestId))) {
+    if (!(await this.isCurrent(tx, row, manifestId)) && !(await this.isKept(tx, id, body))) {
       throw claimProblem(
         'BACKUP_SUPERSEDED',
         'an owner key can be installed only from the newest version of a backup, or one restored by an override',
@@ -98,6 +99,12 @@ export class OwnerKeyHandler implements StatementHandler<'owner-key'> {
   private async isCurrent(tx: Tx, row: BackupRow, manifestId: string): Promise<boolean> {
     const item = (await this.owners.derive(tx, [row], 'recovery')).get(row.backup_id);
     return item?.versions.some((each) => each.manifestId === manifestId && each.isCurrent) === true;
+  }
+
+  /** Whether the claim opens this version because a newer one has dropped its sentence too recently. */
+  private async isKept(tx: Tx, id: string, { claimId, manifestId }: Body<'owner-key'>): Promise<boolean> {
+    const { backups } = await this.claimStatus.getBefore(tx, claimId, id);
+    return backups.some((each) => each.manifestId === manifestId && each.isClaimable && each.claimAgainAt !== null);
   }
 
   /**

@@ -60,6 +60,7 @@ export class ClaimedItemsService {
         ...(claim.kind === 'recovery' && deletedAt !== null && { deletedAt }),
         ...(claim.kind === 'recovery' && voidDeletedAt !== null && { voidDeletedAt }),
         ...(backup.byName?.doubt && { doubt: backup.byName.doubt }),
+        ...(backup.claimAgainAt !== null && { claimAgainAt: backup.claimAgainAt }),
         ...(backup.isOlder && { isOlder: true }),
         ...((backup.isSuspect || (backup.isVoid && hasOlder)) && { isVoid: true }),
         ...(claim.kind === 'recovery' && policies.length + disputedPolicies.length > 1 && { hasOtherPolicies: true }),

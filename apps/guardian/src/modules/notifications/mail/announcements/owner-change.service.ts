@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { fromUtf8, utf8 } from '@wardkeep/crypto/internal';
 import { CALLED_CHANGES } from '@wardkeep/operator';
 import {
+  dropsSentence,
   findReplacedPolicy,
   isAnnouncedLoosening,
   isAnnouncedReplacement,
@@ -125,7 +126,8 @@ export class OwnerChangeService {
     const policy = record.policies.find(({ id }) => id === (commit?.policyId ?? statement.id));
     const earlier = policy && findReplacedPolicy(record, policy);
     if (policy === undefined || earlier === undefined) return { changes };
-    if (isAnnouncedLoosening(policy, earlier, await this.federation.current())) changes.push('loosened');
+    const isDropped = commit !== undefined && dropsSentence(record, commit);
+    if (isDropped || isAnnouncedLoosening(policy, earlier, await this.federation.current())) changes.push('loosened');
     const [before, after] = [await this.#findOwner(earlier.id), await this.#findOwner(policy.id)];
     const isRenumbered = (await this.#listNumbers(earlier.id)) !== (await this.#listNumbers(policy.id));
     return { changes, dropped: before === after ? null : before, isRenumbered };
