@@ -23,14 +23,24 @@ export function withoutUnmatched<V extends ClaimedVersion>(versions: readonly V[
 
 /** From the q-th approval, a claimant is told that guardians could still match a backup to her (promise 7). */
 export const hasUnmatched = (state: ClaimState, versions: readonly ClaimedVersion[]): boolean =>
-  isLive(state) && versions.some((each) => each.isClaimable && isUnmatched(each));
+  isLive(state) && versions.some((each) => isUnmatched(each) && (each.isClaimable || explainsAbsence(each, versions)));
 
-/** The versions that a claimant may see: claimable and matched ones, after approval and the earlier of their own and the federation's delay. */
+/** A thief may have deleted or renamed her only backup. She must learn of that, but only once it is matched to her. */
+function explainsAbsence(version: ClaimedVersion, all: readonly ClaimedVersion[]): boolean {
+  const { unclaimable, renamedAt, isHidden, isOlder } = version;
+  const isGone = unclaimable === 'deleted' || unclaimable === 'loosened' || renamedAt !== null || isHidden || isOlder;
+  return isGone && all.every(({ byName }) => byName?.isMatched !== true);
+}
+
+/**
+ * The versions that a claimant may see: claimable ones, after approval and the earlier of their own and the federation's delay.
+ * One that needs matches shows as soon as it has them, so that she learns its date and any doubt while there is time to act.
+ */
 export function visibleVersions<V extends ClaimedVersion>(state: ClaimState, versions: readonly V[], now: number): V[] {
   if (!isLive(state)) return [];
-  return withoutUnmatched(versions).filter(
-    (each) => each.isClaimable && (isReached(state.delayEndsAt, now) || isReached(each.state.releasableAt, now)),
-  );
+  const isDue = (each: V): boolean =>
+    each.byName !== null || isReached(state.delayEndsAt, now) || isReached(each.state.releasableAt, now);
+  return withoutUnmatched(versions).filter((each) => each.isClaimable && isDue(each));
 }
 
 /** The wills that a claimant may see: all but renamed ones, after approval and either the federation's delay or a release. */

@@ -15,7 +15,7 @@ import { ReleaseAnswerService } from '../release/release-answer.service.js';
 import { CaseOverridesService } from './case-overrides.service.js';
 import { pageOfCase } from './case-page.js';
 import { hasEnded } from './decision-views.js';
-import { contactOf } from './identity-view.js';
+import { contactOf, isContactAGround } from './identity-view.js';
 import { InheritanceCaseService, type People } from './inheritance-case.service.js';
 import { CaseWillService } from './case-will.service.js';
 import { ReleaseDatesService } from './release-dates.service.js';
@@ -142,15 +142,6 @@ export class CaseBackupService {
     };
   }
 
-  /** The claimant must state a number or address before she can see it on the guardian's screen. */
-  private isContactAGround({ backupId }: BackupSnapshot, { backups, facts, membership }: ClaimSnapshot): boolean {
-    const self = this.federation.findSelf(membership.current)?.index;
-    return (
-      backups.some((each) => each.backupId === backupId && each.isClaimable && each.byName !== null) &&
-      !facts.backupMatches.some((each) => each.backupId === backupId && each.by.index === self)
-    );
-  }
-
   private findOverride(backup: BackupSnapshot, snapshot: ClaimSnapshot): OverrideScope | null {
     const self = this.federation.findSelf(snapshot.membership.current);
     return self === null ? null : findUnsignedOverride(snapshot, backup, self.index);
@@ -162,7 +153,8 @@ export class CaseBackupService {
    */
   private async contactOf(backup: BackupSnapshot, snapshot: ClaimSnapshot): Promise<string | null> {
     const { row, policies } = backup;
-    if (snapshot.tally.approvals.size === 0 || this.isContactAGround(backup, snapshot)) return null;
+    const self = this.federation.findSelf(snapshot.membership.current)?.index;
+    if (snapshot.tally.approvals.size === 0 || isContactAGround(snapshot, backup, self)) return null;
     const policy = findCarriedPolicy(policies, findHeader(row)?.paths ?? {});
     const plan = policy === null ? null : await this.plans.find(policy.id);
     const contact = plan === null ? '' : contactOf(plan.owner);

@@ -7,7 +7,7 @@ import { type ClaimSnapshot, findApproval, type WillSnapshot } from '../claims/s
 import { findUnsignedOverride } from '../claims/voting/own-overrides.js';
 import { FederationService } from '../membership/federation.service.js';
 import { ReleaseAnswerService } from '../release/release-answer.service.js';
-import { contactOf, identityView } from './identity-view.js';
+import { contactOf, identityView, isContactAGround } from './identity-view.js';
 
 const MATCHABLE: readonly CaseWill['status'][] = ['needs-backup', 'needs-meeting', 'vetoed', 'deleted'];
 
@@ -52,7 +52,7 @@ export class CaseWillService {
       matchedBy: matchedBy.flatMap((index) => guardians.findLast((each) => each.index === index)?.name ?? []),
       mayMatch: isUnmatched && will.link !== 'backup' && MATCHABLE.includes(status),
       toOverride: self === undefined || will.takenBy !== null ? null : findUnsignedOverride(snapshot, will, self),
-      contact: joined(plans.map(({ owner }) => contactOf(owner))),
+      contact: isContactAGround(snapshot, will, self) ? null : joined(plans.map(({ owner }) => contactOf(owner))),
       ...namedIn(plans, will, now),
       facts: joined(plans.map(({ facts }) => facts)),
       instruction: joined(plans.map(({ instruction }) => instruction)),

@@ -1,6 +1,8 @@
 import { Injectable } from '@nestjs/common';
 import {
   backupsNeedingNewClaim,
+  countedMatches,
+  isLockedByName,
   type LostBackup,
   mayLearnOfLosses,
   type UnavailableBackup,
@@ -37,8 +39,22 @@ export class UnavailableBackupsService {
     const unreadable = await together(damaged.map((manifestId) => this.backups.find(this.db, manifestId)));
     const ended = await together(tags.map((tag) => this.backups.listEnded(this.db, tag)));
     const rows = [...unreadable, ...ended.flat()].filter((row) => row !== null);
-    return unavailableBackups(claim.kind, backups, rows.map(lostBackupOf), snapshot.wills);
+    return unavailableBackups(
+      claim.kind,
+      backups,
+      rows.filter((row) => mayBeNamed(row, snapshot)).map(lostBackupOf),
+      snapshot.wills,
+    );
   }
+}
+
+/** A version that is lost here may be intact elsewhere, where its id is still a ground for matching it. */
+function mayBeNamed(row: BackupRow, { claim, ballots, facts: { backupMatches } }: ClaimSnapshot): boolean {
+  if (!isLockedByName(findHeader(row) ?? { paths: {} })) return true;
+  const matching = { claimId: claim.claim_id, ballots, backupMatches };
+  return ballots.some((each) =>
+    each.config.size.hasApprovalQuorum(countedMatches(each, matching, row.backup_id).keys()),
+  );
 }
 
 function lostBackupOf(row: BackupRow): LostBackup {

@@ -4,6 +4,7 @@ import {
   type ItemState,
   kitIdOf,
   type MatchGround,
+  mayIdBeKnown,
   parseKitId,
   parseMailAddress,
   parsePaperCode,
@@ -11,11 +12,11 @@ import {
   policiesWithHerContact,
 } from '@wardkeep/protocol/internal';
 import { findPhoneNumbers, isSameNumber } from '@wardkeep/protocol/internal/phone-number';
-import { Database } from '../../../platform/database/index.js';
+import { Database, together } from '../../../platform/database/index.js';
 import { fromInput } from '../../../platform/problem/index.js';
 import { PlanService } from '../../backups/policies/plan.service.js';
 import { ClaimNameRepository } from '../claim-name.repository.js';
-import type { ClaimRow } from '../claim.repository.js';
+import { ClaimRepository, type ClaimRow } from '../claim.repository.js';
 import { IdentityCheckWorker } from '../identity/identity-check.worker.js';
 import { ClaimStatusService } from '../status/claim-status.service.js';
 import { OwnerRecordService } from '../status/owner-record.service.js';
@@ -35,6 +36,7 @@ export class GroundsService {
   constructor(
     private readonly db: Database,
     private readonly claimStatus: ClaimStatusService,
+    private readonly claims: ClaimRepository,
     private readonly identities: IdentityCheckWorker,
     private readonly names: ClaimNameRepository,
     private readonly owners: OwnerRecordService,
@@ -43,14 +45,17 @@ export class GroundsService {
 
   /** @throws ProblemError INVITE_MALFORMED, … for a kit's code or id that cannot be read */
   async check(claim: ClaimRow, { grounds, lostAt }: BackupMatchRequest): Promise<CheckedGround[]> {
-    const items = await this.#listItems(claim);
+    const tags = await this.#listTags(claim);
+    const items = await this.#listItems(claim, tags);
     const checked: CheckedGround[] = [];
     for (const ground of grounds) {
       if (ground.kind === 'contact') {
         checked.push({ kind: 'contact', items: await this.#withContact(items, ground.stated, lostAt) });
       } else if (ground.kind === 'kit') {
         const ids = await fromInput(() => kitIdsIn(ground.code));
-        checked.push({ kind: 'kit', items: items.filter(({ record }) => ids.includes(kitIdOf(record.backupId))) });
+        const named = items.filter(({ record }) => ids.includes(kitIdOf(record.backupId)));
+        const approved = await this.#listApproved(tags);
+        checked.push({ kind: 'kit', items: named.filter(({ record }) => !mayIdBeKnown(record, approved)) });
       } else {
         checked.push({ kind: 'member', items: items.filter(({ record }) => record.backupId === ground.backupId) });
       }
@@ -58,17 +63,28 @@ export class GroundsService {
     return checked;
   }
 
-  /** Oldest first. Includes the names of a deceased that q guardians have yet to confirm, so that one meeting is enough. */
-  async #listItems(claim: ClaimRow): Promise<ItemState[]> {
+  /** Includes the names of a deceased that q guardians have yet to confirm, so that one meeting is enough. */
+  async #listTags(claim: ClaimRow): Promise<Uint8Array[]> {
     if (claim.identity_status === 'pending') await this.identities.check(claim);
     const names = [
       await this.claimStatus.getClaim(claim.claim_id),
       ...(await this.names.list(this.db, claim.claim_id)),
     ];
-    const rows = await this.owners.listVersions(
-      this.db,
-      names.flatMap(({ lookup_tag: tag }) => (tag === null ? [] : [tag])),
-    );
+    return names.flatMap(({ lookup_tag: tag }) => (tag === null ? [] : [tag]));
+  }
+
+  async #listApproved(tags: readonly Uint8Array[]) {
+    const rows = await together(tags.map((tag) => this.claims.listByLookupTag(this.db, tag)));
+    return rows
+      .flat()
+      .flatMap(({ claim_id: claimId, approved_at: approvedAt, expires_at: expiresAt }) =>
+        approvedAt === null ? [] : [{ claimId, approvedAt, expiresAt }],
+      );
+  }
+
+  /** Oldest first. */
+  async #listItems(claim: ClaimRow, tags: readonly Uint8Array[]): Promise<ItemState[]> {
+    const rows = await this.owners.listVersions(this.db, tags);
     const items = [...(await this.owners.derive(this.db, rows, claim.kind)).values()];
     return items
       .filter(({ record }) => rows.some((row) => row.backup_id === record.backupId))

@@ -19,6 +19,7 @@ import {
   verificationWords,
   verifyKemOffer,
   verifyParsed,
+  withoutUnmatched,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
@@ -184,7 +185,9 @@ function scopeOfHeir(snapshot: ClaimSnapshot, sessionKey: string): Scope {
   const isClaimant = sessionKey === snapshot.claim.session_key;
   const own = new Set(versionsOfHeir(snapshot, sessionKey));
   return {
-    versions: snapshot.backups.filter((each) => own.has(each) || (isClaimant && each.state.status === 'released')),
+    versions: withoutUnmatched(snapshot.backups).filter(
+      (each) => own.has(each) || (isClaimant && each.state.status === 'released'),
+    ),
     showsNames: isClaimant || own.size > 0,
     showsOthers: (version) => own.has(version) && mayFollowReleases(version, snapshot.state),
   };
