@@ -17,6 +17,8 @@ export const CLAIMANT_EVENTS = [
   'missing-name',
   'missing-heirs',
   'missing-approvals',
+  /** A backup without a sentence is not matched to the claim, and no other is. */
+  'missing-match',
   'missing-backup',
   /** The claim is undecided and expires within a week. */
   'undecided',

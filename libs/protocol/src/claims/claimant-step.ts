@@ -20,6 +20,10 @@ export interface ClaimantItem {
   readonly isOpened: boolean;
   /** How many new versions have restarted its wait. */
   readonly renewals?: number;
+  /** Whether it opens without a sentence or a phrase. */
+  readonly isWordless?: boolean;
+  /** Whether guardians had to match it, so that it shows from the start of its wait. */
+  readonly isMatched?: boolean;
 }
 
 /** What one node would tell the claimant. It must hold nothing that a claim query withholds. */
@@ -46,6 +50,10 @@ export interface ClaimantFacts {
   readonly voidedBy?: VoidingCause | undefined;
   /** Whether the claim can only reach older versions, which open to new claims alone. */
   readonly needsNewClaim?: boolean;
+  /** From `hasUnmatched`. */
+  readonly hasUnmatched?: boolean;
+  /** From when a new claim would not need the sentence that the owner has dropped; null if she has dropped none. */
+  readonly claimAgainAt?: number | null;
   /** Whether guardians have left every item out of their matches. */
   readonly isDeclined?: boolean;
   /** Whether guardians have moved to override the owner key, which can restart a stopped wait. */
@@ -72,6 +80,12 @@ export interface ClaimantStep {
   readonly isEnding: boolean;
   /** Set if a dispute has `stopped` the claim. It then goes on at `date`, or needs an override if that is null. */
   readonly isDisputed?: true;
+  /** Set if nothing that is `ready` needs words. */
+  readonly isWordless?: true;
+  /** Set if the mail must add that guardians could still match a further backup. */
+  readonly hasUnmatched?: true;
+  /** As in {@link ClaimantFacts}, if the mail must add it. */
+  readonly claimAgainAt?: number;
   /** Why the approvals were `voided`. */
   readonly cause?: VoidingCause;
   /** Set if the wait is yet to be `restarted`. The claimant is then told whom she is waiting for. */
@@ -121,8 +135,21 @@ function step(event: ClaimantEvent, { repeat, ...details }: StepDetails = {}): C
  * @returns null before admission, because anyone can open a claim with any address, and once everything is opened
  */
 export function findClaimantStep(facts: ClaimantFacts, now: number): ClaimantStep | null {
-  const found = findUsualStep(facts, now);
+  const usual = findUsualStep(facts, now);
+  const found = usual && withNotes(usual, facts);
   return found && afterRestart(afterVoiding(afterRenewal(afterObjection(found, facts), facts), facts), facts);
+}
+
+/** What she can open does not hide what else she could get (promise 7). */
+function withNotes(found: ClaimantStep, { hasUnmatched, claimAgainAt = null, items }: ClaimantFacts): ClaimantStep {
+  if (found.isEnding) return found;
+  const isWordless = found.event === 'ready' && items.every((item) => item.isOpened || item.isWordless === true);
+  return {
+    ...found,
+    ...(isWordless && { isWordless }),
+    ...(hasUnmatched === true && found.event !== 'missing-match' && { hasUnmatched }),
+    ...(claimAgainAt !== null && { claimAgainAt }),
+  };
 }
 
 /** A pause outdates the dates in earlier mail, so those steps are sent once more, and a wait's mail says why (promise 10). */
@@ -239,9 +266,10 @@ function approvalStep({ approvals: count, approvalsNeeded: total, expiresAt: dat
   return { ...step('approval', { count, total, date }), key: 'admitted' };
 }
 
-function uncertifiedStep({ items, delayEndsAt }: ClaimantFacts, now: number): ClaimantStep {
+function uncertifiedStep({ items, delayEndsAt, hasUnmatched, expiresAt }: ClaimantFacts, now: number): ClaimantStep {
   const [missing] = items.flatMap((item) => MISSING.get(item.missing) ?? []);
   if (missing !== undefined) return step(missing);
+  if (hasUnmatched === true) return step('missing-match', { date: expiresAt });
   if (delayEndsAt === null) return step('approved');
   return now < delayEndsAt ? step('waiting', { date: delayEndsAt }) : step('missing-backup');
 }
@@ -277,7 +305,8 @@ function findWaitingStep(facts: ClaimantFacts, isLengthened: boolean, now: numbe
   }
   if (waiting.length === 0) return null;
   const date = Math.min(...waiting.map(({ opensAt }) => opensAt));
-  // A recovery shows a waiting backup only if the owner's delay outlasts the federation's, which was reported first.
-  if (kind === 'recovery' || holds > 0 || isLengthened) return step('extended', { repeat: holds, date });
+  // A recovery shows a waiting backup with a sentence only if the owner's delay outlasts the federation's, which was reported first.
+  const isLonger = kind === 'recovery' && waiting.every((item) => item.isMatched !== true);
+  if (isLonger || holds > 0 || isLengthened) return step('extended', { repeat: holds, date });
   return step('waiting', { repeat: hasOverride ? 0 : total + expired, date });
 }

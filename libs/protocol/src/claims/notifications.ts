@@ -54,6 +54,8 @@ interface BackupFacts {
   readonly link?: string | null;
   /** Whether only a disputed change stops the heirs. Nobody has ended their claim, so the owner is still warned of it. */
   readonly isDisputed?: boolean;
+  /** Present if guardians must match it to the claim. */
+  readonly byName?: { readonly isMatched: boolean } | null;
   /** Equal for the items of one owner. */
   readonly ownerId?: string;
 }
@@ -89,7 +91,12 @@ export function dueClaimNotifications(facts: NotificationFacts): readonly ClaimN
     withOverride(eventsOf(backup, facts), backup).map((event) => ({ ...event, backupId: backup.backupId })),
   );
   const isOvertaken = own.length > 0 || (status !== 'open' && status !== 'approved');
-  return isOvertaken ? withoutFalseEnds(own, backups) : [{ ...once('opened'), backupId: null }];
+  if (!isOvertaken) return [{ ...once('opened'), backupId: null }];
+  // Guardians can still match a backup while the claim goes ahead for a namesake's, so its owner must hear of the claim.
+  const unmatched = backups
+    .filter(({ backupId, byName }) => byName?.isMatched === false && own.every((each) => each.backupId !== backupId))
+    .map(({ backupId }) => ({ ...once('opened'), backupId }));
+  return [...withoutFalseEnds(own, backups), ...unmatched];
 }
 
 /** An override outlasts a withdrawn claim, so its owner is not told that she need do nothing (promise 10). */

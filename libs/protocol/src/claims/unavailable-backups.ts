@@ -42,7 +42,8 @@ export const mayLearnOfLosses = (kind: ClaimKind, state: ClaimState, now: number
 /** An approved claim that can only reach older versions learns at once that they need a new claim (promise 7). */
 export function backupsNeedingNewClaim(state: ClaimState, versions: readonly ClaimedVersion[]): UnavailableBackup[] {
   if (state.approvedAt === null || isClosedStatus(state.status) || versions.some((each) => each.isClaimable)) return [];
-  return unavailableBackups('recovery', versions, []).filter(({ reason }) => reason === 'expired');
+  const older = versions.filter(({ unclaimable }) => unclaimable !== 'loosened');
+  return unavailableBackups('recovery', older, []).filter(({ reason }) => reason === 'expired');
 }
 
 /** Lists the backups without a claimable version, for a claimant who {@link mayLearnOfLosses}. */

@@ -172,13 +172,14 @@ interface ClaimantContext extends Pick<MailContext, 'language' | keyof Sender> {
  * reason its link opens the start page, which lists the device's claims: a claim's id would reveal its words.
  */
 export function renderClaimantStep(about: ClaimantContext): { readonly subject: string; readonly text: string } {
-  const { event, date, count, total, isDisputed, cause } = about.step;
+  const { event, date, count, total, isDisputed, cause, isWordless, hasUnmatched, claimAgainAt } = about.step;
   const { awaited = null } = about;
   const { locale, claimant } = messagesIn(about.language);
   const values = {
     federation: about.federation,
     opened: new Intl.DateTimeFormat(locale, { dateStyle: 'long', timeZone: 'UTC' }).format(about.openedAt),
     date: formatTime(locale, date),
+    again: formatTime(locale, claimAgainAt ?? null),
     count: String(count),
     total: String(total),
     needed: String(awaited?.needed ?? ''),
@@ -191,7 +192,9 @@ export function renderClaimantStep(about: ClaimantContext): { readonly subject: 
   const paragraphs = [
     translate('about'),
     ...(cause === undefined ? [] : [translate(`voided.${cause}`)]),
-    translate(name),
+    translate(isWordless === true && (name === 'ready' || name === 'ready.some') ? `${name}.wordless` : name),
+    ...(hasUnmatched === true ? [translate('also.unmatched')] : []),
+    ...(claimAgainAt === undefined ? [] : [translate('also.loosened')]),
     ...withLink(translate('page'), '/', about),
     translate('page.elsewhere'),
     [translate('guardians'), ...about.guardians.map(contactLine)].join('\n'),

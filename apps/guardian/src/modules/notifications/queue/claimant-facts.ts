@@ -17,6 +17,9 @@ import {
   willStatusOf,
   hasRecordGap,
   hasRestartedWait,
+  hasUnmatched,
+  isWordless,
+  withoutUnmatched,
   memoryOf,
 } from '@wardkeep/protocol/internal';
 import { isPauseShown } from '../../claims/pause/objections.js';
@@ -59,6 +62,8 @@ export function claimantFactsOf(snapshot: ClaimSnapshot, now: number): ClaimantF
     isDateUnknown: hasRecordGap(memoryOf(snapshot.membership)),
     voidings: voidingsOf(facts.votes, snapshot.membership),
     voidedBy: shownVoidingCause(snapshot, now),
+    hasUnmatched: hasUnmatched(state, snapshot.backups),
+    claimAgainAt: isApproved ? earliest(...withoutUnmatched(snapshot.backups).map((each) => each.claimAgainAt)) : null,
     needsNewClaim: backupsNeedingNewClaim(state, snapshot.backups).length > 0,
     isDeclined: isApproved && claim.kind === 'inheritance' && areAllDeclined(heirsProgressOf(snapshot, now).backups),
     hasOverride: facts.overrides.length > 0,
@@ -101,6 +106,8 @@ function itemOf(backup: BackupSnapshot, snapshot: ClaimSnapshot, now: number): C
     opensAtBeforeBounce: state.heirs?.waiting?.untilBeforeBounce,
     expiresAt: expiryOf(claim, state),
     isOpened: state.status === 'released',
+    isWordless: isWordless(backup.path.unlock),
+    isMatched: backup.byName !== null,
     renewals: backups.filter((each) => each.backupId === row.backup_id && hasRestartedWait(claim, each)).length,
   };
 }

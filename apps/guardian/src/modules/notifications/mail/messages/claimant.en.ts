@@ -9,6 +9,7 @@ export const claimantEn = {
   'subject.missing-name': 'The guardians have not confirmed you as an heir',
   'subject.missing-heirs': 'Another heir needs to join your claim',
   'subject.missing-approvals': 'Your backup needs more approvals',
+  'subject.missing-match': 'Your guardians need more than papers',
   'subject.missing-backup': 'No backup was found for your claim',
   'subject.undecided': 'Your claim expires soon without a decision',
   'subject.waiting': 'The waiting period for your claim has started',
@@ -60,6 +61,15 @@ export const claimantEn = {
     'The plan requires several heirs to act together, and too few have done so. Your claim page shows how to invite the others. Each of them also needs to meet the guardians.',
   'missing-approvals':
     'Your backup requires more approvals than your claim has so far. Contact the guardians who have not approved it yet.',
+  'missing-match':
+    'The guardians have approved your claim. A backup under this name has no sentence, so papers alone do not open it. If it is the one that you claim, contact the guardians well before {date}. Show them its recovery kit, or tell them the phone number or email address that it was saved with. Its waiting period starts after that.',
+  'also.unmatched':
+    'A further backup under this name has no sentence, and may belong to someone else with the same name. If you expect it, show the guardians its recovery kit, or tell them the phone number or email address that it was saved with.',
+  'also.loosened':
+    'The sentence of a backup was removed recently, so this claim still needs it. If you do not know it, open a new claim from {again}.',
+  'ready.wordless': 'The waiting period is over. Open what was left to you by {date}.',
+  'ready.some.wordless': 'The waiting period is over for {count} of {total} items. Open what is ready by {date}.',
+  'recovery.ready.wordless': 'The waiting period is over. Open your backup by {date}.',
   'missing-backup':
     'The waiting period is over, but no backup was found that your claim can open. If you claimed under several spellings, this concerns only one. Your claim page shows whether one was deleted or damaged. If someone else deleted it, keep this claim and call your guardians today. If it shows none, check the name and date of birth in your claim, then contact a guardian.',
   undecided:

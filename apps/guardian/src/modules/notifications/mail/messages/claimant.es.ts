@@ -11,6 +11,7 @@ export const claimantEs: ClaimantMessages = {
   'subject.missing-name': 'Los guardianes no han confirmado que usted sea heredero',
   'subject.missing-heirs': 'Otro heredero debe unirse a su solicitud',
   'subject.missing-approvals': 'Su copia de seguridad necesita más aprobaciones',
+  'subject.missing-match': 'Sus guardianes necesitan algo más que documentos',
   'subject.missing-backup': 'No se ha encontrado ninguna copia para su solicitud',
   'subject.undecided': 'Su solicitud caducará pronto sin resolverse',
   'subject.waiting': 'Ha comenzado el plazo de espera de su solicitud',
@@ -63,6 +64,16 @@ export const claimantEs: ClaimantMessages = {
     'El plan exige que varios herederos actúen juntos, y aún falta alguno. En la página de su solicitud verá cómo invitarlos. Cada uno debe reunirse también con los guardianes.',
   'missing-approvals':
     'Su copia de seguridad exige más aprobaciones de las que tiene su solicitud. Contacte con los guardianes que aún no la han aprobado.',
+  'missing-match':
+    'Los guardianes han aprobado su solicitud. Una copia a este nombre no tiene frase, así que no basta con los documentos. Si es la que solicita, hable con los guardianes bastante antes del {date}. Enséñeles su kit de recuperación, o dígales el número de teléfono o la dirección de correo con que se guardó. Su plazo de espera empieza después.',
+  'also.unmatched':
+    'Hay otra copia a este nombre que no tiene frase y puede ser de otra persona que se llame igual. Si cuenta con ella, enseñe a los guardianes su kit de recuperación, o dígales el número de teléfono o la dirección de correo con que se guardó.',
+  'also.loosened':
+    'La frase de una copia se retiró hace poco, así que esta solicitud aún la necesita. Si no la sabe, abra una solicitud nueva a partir del {again}.',
+  'ready.wordless': 'El plazo de espera ha terminado. Abra lo que le dejaron antes del {date}.',
+  'ready.some.wordless':
+    'El plazo de espera ha terminado para {count} de {total} elementos. Abra lo que está listo antes del {date}.',
+  'recovery.ready.wordless': 'El plazo de espera ha terminado. Abra su copia de seguridad antes del {date}.',
   'missing-backup':
     'El plazo de espera ha terminado, pero no se ha encontrado ninguna copia que su solicitud pueda abrir. Si hizo solicitudes con varias grafías, esto se refiere solo a una. La página de su solicitud indica si alguna se eliminó o está dañada. Si la eliminó otra persona, conserve esta solicitud y llame hoy a sus guardianes. Si no aparece ninguna, compruebe el nombre y la fecha de nacimiento y contacte con un guardián.',
   undecided:
