@@ -41,6 +41,7 @@ const TASKS: Readonly<Record<ReturnType<typeof topicNameOf>, string>> = {
   override: 'find out whether someone else has used the owner key',
   match: 'match the backups',
   'match-backup': 'ask for the kit, or the enrolled number or address, of a backup that has no sentence',
+  'restore-earlier': 'ask who replaced a backup after the phone was lost; an override brings the earlier version back',
   'match-will': 'decide on a will that another guardian has matched to the claimant',
   rematch: 'match again, because there is a new heir or backup',
   documents: 'see the documents that your match lacks, and match again',
@@ -145,6 +146,7 @@ function stepsOf(task: TaskView, view: CaseView): string[][] {
           .filter(({ kind, isOpen }) => isOpen && kind === task.question)
           .flatMap((each) => questionSteps(each, view, named, MET)),
       ];
+    case 'restore-earlier':
     case 'override':
       return [
         ...(view.ownDecision === null ? [approve] : []),

@@ -27,6 +27,8 @@ export interface CaseBackupFacts {
   readonly wasMatched?: boolean;
   /** Present for a version that guardians must match to the claim, because it has no sentence. */
   readonly byName?: Pick<ByName, 'matchedBy' | 'isMatched'> | null;
+  /** From `isReplacementAfterLoss`. */
+  readonly isAfterLoss?: boolean;
   /** Null for a recovery. */
   readonly terms: HeirsTerms | null;
   /** Guardians whose override of the present owner key counts in the current config. */

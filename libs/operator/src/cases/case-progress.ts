@@ -75,9 +75,11 @@ function backupStage({ state, refusal, guesses, matchedBy, byName }: CaseBackupF
 function tasksOf(facts: CaseFacts, stage: CaseStage): readonly CaseTask[] {
   if (facts.self === null || facts.ownDecision === 'reject') return [];
   const ofBackups = facts.backups.flatMap((backup) =>
-    [findCertificateTask(facts, backup), findOverride(facts, backup), findUnlock(facts, backup)].flatMap((task) =>
-      task === null ? [] : [{ ...task, backupIds: [backup.backupId] }],
-    ),
+    [
+      findCertificateTask(facts, backup),
+      findOverride(facts, backup) ?? findRestoration(facts, backup),
+      findUnlock(facts, backup),
+    ].flatMap((task) => (task === null ? [] : [{ ...task, backupIds: [backup.backupId] }])),
   );
   const isEarly = facts.approvedAt === null && stage !== 'released';
   return [...objectionTasks(facts, stage), ...(isEarly ? beforeQuorum(facts).tasks : nameTasks(facts)), ...ofBackups];
@@ -137,6 +139,14 @@ function findOverride(facts: CaseFacts, { backupId, overriders, isOverridden }: 
   // Only approvers can override. The others are needed only while there are too few of those.
   const isNeeded = facts.ownDecision === 'approve' || !ballot.config.size.hasApprovalQuorum(approvers);
   return isNeeded ? { kind: 'override', occasion: backupId } : null;
+}
+
+/** The first approvers to override need no colleague's example if the backup was replaced after she lost her phone. */
+function findRestoration({ self, ownDecision }: CaseFacts, backup: CaseBackupFacts): Task | null {
+  const { backupId, isAfterLoss, isOverridden, overriders, state } = backup;
+  const isOpen = ownDecision === 'approve' && state.status !== 'released' && !isOverridden;
+  const isWanted = isAfterLoss === true && overriders.every((index) => index !== self);
+  return isOpen && isWanted ? { kind: 'restore-earlier', occasion: backupId } : null;
 }
 
 function findUnlock({ self }: CaseFacts, { backupId, guesses }: CaseBackupFacts): Task | null {

@@ -12,6 +12,7 @@ export const CASE_TASKS = [
   'revoke-override',
   'override',
   'match-backup',
+  'restore-earlier',
   'match',
   'rematch',
   'match-will',

@@ -119,6 +119,8 @@ function flowsOfTask(caseView: CaseView, task: TaskView): CaseScreen[] {
   if (kind === 'match-will') return backupIds.map((id) => `will-match.${id}` as const);
   const keys = (caseView.overriddenKeys ?? []).filter(({ tasks }) => tasks.includes(kind));
   if (kind === 'revoke-override') return keys.map(({ ownerKey }) => `revoke.${ownerKey}` as const);
+  if (kind === 'restore-earlier')
+    return backupsWithTask(caseView, kind).map(({ manifestId }) => `override.${manifestId}` as const);
   if (kind !== 'override' && kind !== 'unlock') return [kind];
   const ofBackups = backupsWithTask(caseView, kind).map(({ manifestId }) => `${kind}.${manifestId}` as const);
   return kind === 'unlock'

@@ -30,7 +30,10 @@ export function isInReach({ isSuperseded, unclaimable, renamedAt }: CaseBackup):
 }
 
 /** The current versions of the backups on which a task of this kind waits. */
-export function backupsWithTask(caseView: CaseView, kind: 'unlock' | 'override'): readonly CaseBackup[] {
+export function backupsWithTask(
+  caseView: CaseView,
+  kind: 'unlock' | 'override' | 'restore-earlier',
+): readonly CaseBackup[] {
   const ids = caseView.progress.tasks.find((task) => task.kind === kind)?.backupIds ?? [];
   return ids.flatMap((id) => caseView.backups.findLast((each) => each.backupId === id && isInReach(each)) ?? []);
 }

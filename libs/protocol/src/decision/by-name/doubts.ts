@@ -29,11 +29,17 @@ function restsOnContactOnly({ backupId }: ClaimedVersion, claim: ClaimRecord): b
   });
 }
 
-/** Whoever has her phone can replace the seed. The earliest date counts, so that no guardian can hide a later version. */
-function isAfterLoss({ byName, record, manifestId, isSuspect }: ClaimedVersion): boolean {
-  const lostAt = earliest(...(byName?.matches ?? []).map((each) => each.lostAt));
+/** Whoever has her phone can replace the seed. */
+const isAfterLoss = (version: ClaimedVersion): boolean =>
+  version.isSuspect || isMadeSince(version, findLostAt(version));
+
+/** The earliest date counts, so that no guardian can hide a later version. */
+const findLostAt = ({ byName }: ClaimedVersion): number | null =>
+  earliest(...(byName?.matches ?? []).map(({ lostAt }) => lostAt));
+
+function isMadeSince({ record, manifestId }: ClaimedVersion, time: number | null): boolean {
   const version = record.versions.find((each) => each.manifestId === manifestId);
-  return isSuspect || (lostAt !== null && version !== undefined && madeAt(record, version) >= lostAt);
+  return time !== null && version !== undefined && madeAt(record, version) >= time;
 }
 
 /** At most one of several owners is the claimant. A backup fits once t guardians have matched it, so one cannot raise a doubt. */
@@ -61,4 +67,17 @@ const holderBefore = (item: ItemRecord, { claimId }: ClaimRecord): string =>
  */
 function wasLeftUnrenewed({ record, manifestId }: ClaimedVersion, { claimId }: ClaimRecord): boolean {
   return takeOversOf(record).some((each) => each.claimId !== claimId && each.manifestId === manifestId);
+}
+
+/**
+ * Whether a version replaced a matched one after her loss. Guardians should then override the key from that date, which brings
+ * her own version back (promise 7). The thief's may have a sentence of his choice.
+ */
+export function isReplacementAfterLoss(version: ClaimedVersion, all: readonly ClaimedVersion[]): boolean {
+  if (!version.isClaimable || version.isSuspect) return false;
+  return all.some((earlier) => {
+    const lostAt = findLostAt(earlier);
+    const isMatched = earlier.backupId === version.backupId && earlier.byName?.isMatched === true;
+    return isMatched && isMadeSince(version, lostAt) && !isMadeSince(earlier, lostAt);
+  });
 }

@@ -75,6 +75,10 @@ export const operatorEn = {
     subject: 'A backup needs matching',
     text: 'Ask the claimant for the kit, or for the number or address that was enrolled.',
   },
+  'restore-earlier': {
+    subject: 'A backup was replaced after its phone was lost',
+    text: 'Ask the claimant who replaced it. An override brings the earlier version back.',
+  },
   'match-will': {
     subject: 'A will needs your match',
     text: 'Meet a claimant again, and confirm that a will is theirs',

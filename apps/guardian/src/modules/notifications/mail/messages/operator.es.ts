@@ -87,6 +87,10 @@ export const operatorEs: OperatorMessages = {
     subject: 'Hay que cotejar una copia',
     text: 'Pedir al solicitante el kit, o el número o la dirección que se registró.',
   },
+  'restore-earlier': {
+    subject: 'Una copia se sustituyó tras perderse su teléfono',
+    text: 'Preguntar al solicitante quién la sustituyó. Anular la clave devuelve la versión anterior.',
+  },
   'match-will': {
     subject: 'Un testamento necesita su cotejo',
     text: 'Reunirse de nuevo con un solicitante y confirmar que un testamento es suyo',
