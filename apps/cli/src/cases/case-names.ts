@@ -1,5 +1,5 @@
 import { type CaseView, spellingsOfDeceased } from '@wardkeep/operator';
-import { type IdentityInput, NAME_PROOFS } from '@wardkeep/protocol/internal';
+import { type IdentityInput, MATCH_GROUNDS, NAME_PROOFS } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';
@@ -8,11 +8,13 @@ import { IDENTITY_HELP, readIdentity } from '../input/identity.js';
 import { consoleOf, DIR_OPTION, dirField } from '../node/node-console.js';
 import type { Terminal } from '../terminal/terminal.js';
 import { caseOutcome, CLAIM_ARGUMENT } from './find-case.js';
+import { GROUND_OPTIONS, groundFields, readGrounds } from './grounds.js';
 import { reviewAndConfirm } from './review-case.js';
 
 export const PROOF_OPTION = {
-  '--name-proof <document>': `the document that shows both names: ${NAME_PROOFS.join(', ')}`,
+  '--name-proof <document>': `the document that shows both names: ${NAME_PROOFS.join(', ')}; or the ground that you give for it: ${MATCH_GROUNDS.join(', ')}`,
 } as const;
+export const nameProofField = oneOf([...NAME_PROOFS, ...MATCH_GROUNDS]);
 
 export const SAME_NAME_OPTION = {
   '--same-name':
@@ -49,21 +51,28 @@ export function defineConfirmName(group: Command, session: Session): void {
       ...DIR_OPTION,
       '--deceased-file <file>': 'the name as written in the document (- for stdin; prompts if omitted)',
       ...PROOF_OPTION,
+      ...GROUND_OPTIONS,
       ...SAME_NAME_OPTION,
     },
     schema: z.strictObject({
       dir: dirField,
       deceasedFile: z.string().optional(),
-      nameProof: oneOf(NAME_PROOFS),
+      nameProof: nameProofField,
+      ...groundFields,
       sameName: z.boolean().default(false),
     }),
-    async run({ options: { dir, deceasedFile, nameProof: proof, sameName }, args: [claim = ''], terminal }) {
+    async run({
+      options: { dir, deceasedFile, nameProof: proof, sameName, ...grounds },
+      args: [claim = ''],
+      terminal,
+    }) {
       const node = consoleOf(dir);
       let view = await reviewAndConfirm(node, claim, terminal);
       const { claimId } = view;
+      const match = readGrounds(grounds, view);
       const { input } = await readIdentity(deceasedFile, terminal, 'the deceased');
       for (const identity of sameName ? withClaimedSpellings(view, [input]) : [input])
-        view = await node.send('confirmName', { params: { claimId }, body: { identity, proof } });
+        view = await node.send('confirmName', { params: { claimId }, body: { identity, proof, match } });
       return caseOutcome(view);
     },
   });

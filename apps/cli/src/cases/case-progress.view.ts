@@ -104,7 +104,7 @@ function stepsOf(task: TaskView, view: CaseView): string[][] {
     view.heirs === null
       ? [
           'Meet the claimant, check their documents and have them read you the verification words. Then approve, with the identity from the documents:',
-          `wardkeep case approve ${named} ${MET}`,
+          `wardkeep case approve ${named} ${MET}${view.backups.some(({ byName }) => byName?.mayMatch) ? ' --stated-contact NUMBER --lost-at YYYY-MM-DD' : ''}`,
         ]
       : [
           'Meet the heirs, and check their documents and the proof of death. Then approve, with all names as in the documents:',
@@ -157,8 +157,8 @@ function stepsOf(task: TaskView, view: CaseView): string[][] {
     case 'match-backup':
       return [
         [
-          'Ask for the number or address that was enrolled, and when the phone was lost:',
-          `wardkeep case match-backup ${named} --stated-contact NUMBER --lost-at YYYY-MM-DD`,
+          'Ask for the number or address that was enrolled. With the kit, use --kit instead:',
+          `wardkeep case match-backup ${named} --stated-contact NUMBER${view.heirs === null ? ' --lost-at YYYY-MM-DD' : ''}`,
         ],
       ];
     case 'match-will':

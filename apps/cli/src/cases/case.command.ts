@@ -18,6 +18,7 @@ import { formatTime } from '../terminal/time.js';
 import { confirmOmittedNames, defineConfirmName, withClaimedSpellings } from './case-names.js';
 import { caseLines, caseListLines } from './case.view.js';
 import { caseOutcome, chooseBackup, CLAIM_ARGUMENT, findCase, getCase, listCases } from './find-case.js';
+import { defineMatchBackupCommand, GROUND_OPTIONS, groundFields, readGrounds } from './grounds.js';
 import { findQuestionHistories } from './key-history.js';
 import { shownQuestions } from './key-question.view.js';
 import {
@@ -101,15 +102,17 @@ export function addCaseCommands(program: Command, session: Session): void {
     args: [CLAIM_ARGUMENT],
     summary: 'approve a claim after meeting the claimant, checking their documents and hearing the verification words',
     help: IDENTITY_HELP,
-    options: { ...DIR_OPTION, ...MEETING_OPTIONS, ...DEATH_OPTIONS },
+    options: { ...DIR_OPTION, ...MEETING_OPTIONS, ...GROUND_OPTIONS, ...DEATH_OPTIONS },
     schema: z.strictObject({
       dir: dirField,
       ...meetingFields,
+      ...groundFields,
       ...deathFields,
     }),
     async run({ options: { dir, ...about }, args: [claim = ''], terminal }) {
       const node = consoleOf(dir);
-      const { claimId } = await reviewAndConfirm(node, claim, terminal);
+      const { claimId, kind } = await reviewAndConfirm(node, claim, terminal);
+      const match = readGrounds(about, { kind });
       const met = await readMeeting(about, terminal, () => getCase(node, claimId));
       const death = await readDeath(about, terminal);
       if (death !== undefined) {
@@ -120,7 +123,7 @@ export function addCaseCommands(program: Command, session: Session): void {
       return caseOutcome(
         await node.send('vote', {
           params: { claimId },
-          body: { decision: 'approve', ...met, death },
+          body: { decision: 'approve', ...met, match, death },
         }),
       );
     },
@@ -130,6 +133,7 @@ export function addCaseCommands(program: Command, session: Session): void {
   defineObjectionCommands(group, session);
   defineHeirsCommands(group, session);
   defineBounceCommand(group, session);
+  defineMatchBackupCommand(group, session);
   defineMatchWillCommand(group, session);
   defineDeathCommands(group, session);
 

@@ -6,6 +6,7 @@ import { executorsOf } from '../inheritance/case-people.js';
 import { heirsBackupLines, heirsCaseLines, contradictionLines } from '../inheritance/case.view.js';
 import { formatTime } from '../terminal/time.js';
 import { blockedText } from './blocked.view.js';
+import { byNameLines } from './by-name.view.js';
 import { nextStepLines, noBackupText, stageLines, statusOf } from './case-progress.view.js';
 import { contestedLines } from './contested.view.js';
 import { enrolmentLines } from './enrolment.view.js';
@@ -106,7 +107,7 @@ function historyLines(backup: CaseBackup): string[] {
   const { deletedAt, renamedAt, isSuperseded, waitRestartedAt } = backup;
   const effect = isSuperseded ? 'only an override can undo that' : 'the deletion does not stop this claim';
   return [
-    ...enrolmentLines(backup).map((line) => `    ${line}`),
+    ...[...enrolmentLines(backup), ...byNameLines(backup)].map((line) => `    ${line}`),
     ...(waitRestartedAt === undefined || isSuperseded
       ? []
       : [`    RENEWED with the owner key ${formatTime(waitRestartedAt)}, after the approval; the wait started again`]),

@@ -1,12 +1,12 @@
 /** Options of the commands that record a meeting with a claimant. */
 import { BIRTH_DATE_PROOFS, type CaseView, inClaimedSpelling, NO_DOCUMENT } from '@wardkeep/operator';
-import { NAME_PROOFS, parseDateOfBirth, VOTE_METHODS } from '@wardkeep/protocol/internal';
+import { parseDateOfBirth, VOTE_METHODS } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';
 import { oneOf } from '../command/define-command.js';
 import { readIdentity } from '../input/identity.js';
 import type { Terminal } from '../terminal/terminal.js';
-import { PROOF_OPTION, SAME_NAME_OPTION } from './case-names.js';
+import { nameProofField, PROOF_OPTION, SAME_NAME_OPTION } from './case-names.js';
 
 export const METHOD_OPTION = {
   '--method <method>': `how you met the claimant: ${VOTE_METHODS.join(', ')}`,
@@ -31,7 +31,7 @@ export const meetingFields = {
   method: methodField,
   document: documentsField.optional(),
   formerNameFile: z.string().optional(),
-  nameProof: oneOf(NAME_PROOFS).optional(),
+  nameProof: nameProofField.optional(),
   formerBirthDate: z.string().optional(),
   birthDateProof: oneOf(BIRTH_DATE_PROOFS).optional(),
 };
