@@ -61,6 +61,8 @@ export interface ClaimedBackupStatus extends ClaimableVersion {
   readonly isDeletionVoid?: true;
   /** Set if the guardians lost a newer version. This one opens with the words of its own time, and may lack later secrets. */
   readonly isOlder?: true;
+  /** Set if the owner has since dropped this version's sentence. A claim opened from then on needs none. Milliseconds since 1970. */
+  readonly claimAgainAt?: number;
   /** Set if someone else may have chosen its seeds. Adopt none of them: lead the user to move their funds to a new seed. */
   readonly doubt?: SeedDoubt;
   /** The unlock method of the claimed path; `name` and `quorum` need no input. Null if the backup lacks that path. */
@@ -212,9 +214,13 @@ async function finishedReport(context: ClientContext, stored: StoredClaim): Prom
 function statusOf(
   { manifest, views, status }: AgreedBackup,
   size: FederationSize,
-): Pick<ClaimedBackupStatus, 'backupId' | 'status' | 'dispute' | 'releasableAt' | 'guessesLeft' | 'isOlder'> {
+): Pick<
+  ClaimedBackupStatus,
+  'backupId' | 'status' | 'dispute' | 'releasableAt' | 'guessesLeft' | 'isOlder' | 'claimAgainAt'
+> {
   const needed = size.approvalThreshold;
   const all = [...views.values()];
+  const again = all.flatMap(({ claimAgainAt }) => claimAgainAt ?? []);
   const left = all.map((view) => Math.max(0, view.limit - view.lastAttempt));
   return {
     backupId: manifest.body.header.backupId,
@@ -225,6 +231,7 @@ function statusOf(
       needed,
     ),
     guessesLeft: median(left),
+    ...(2 * again.length > all.length && { claimAgainAt: median(again) }),
     ...(isOlder({ views }) && { isOlder: true }),
   };
 }
