@@ -28,14 +28,14 @@ const MAX_DOCUMENTS = 8;
 const documents = z.array(lineField(80)).max(MAX_DOCUMENTS);
 const method = z.enum(VOTE_METHODS);
 
-/** A name that the claimant had before, and the document that links it to the present one. */
-const formerName = z.strictObject({ identity: typedIdentity, proof: z.enum(NAME_PROOFS) });
+/** A document, or the kind of a ground in the request's `match`. A second meeting repeats the ground of the approval. */
+const nameProof = z.enum([...NAME_PROOFS, ...MATCH_GROUNDS]);
+
+/** A name that the claimant had before, and what links it to the present one. */
+const formerName = z.strictObject({ identity: typedIdentity, proof: nameProof });
 
 /** Whether a name is proven by one of the request's grounds, which the node checks, instead of by a document. */
 export const isGround = (proof: string | undefined): boolean => MATCH_GROUNDS.some((ground) => ground === proof);
-
-/** A document, or the kind of one of the grounds in the request's `match`. */
-const nameProof = z.enum([...NAME_PROOFS, ...MATCH_GROUNDS]);
 
 const hasItsGround = (proof: string | undefined, given: BackupMatchRequest | undefined): boolean =>
   !isGround(proof) || given?.grounds.some(({ kind }) => kind === proof) === true;
@@ -100,7 +100,7 @@ export const voteRequest = z.discriminatedUnion('decision', [
       decision: z.literal('approve'),
       /** The claimant's identity. */
       identity: typedIdentity,
-      formerName: formerName.extend({ proof: nameProof }).optional(),
+      formerName: formerName.optional(),
       formerBirthDate: formerBirthDate.optional(),
       method,
       documents: documents.min(1),

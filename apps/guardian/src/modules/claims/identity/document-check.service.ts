@@ -6,9 +6,7 @@ import { claimProblem } from '../claim-problems.js';
 import type { ClaimRow } from '../claim.repository.js';
 import { ClaimIdentityService } from './claim-identity.service.js';
 
-interface Papers extends Pick<OverrideRequest, 'identity' | 'formerBirthDate'> {
-  readonly formerName?: Pick<OverrideRequest, 'identity'> | undefined;
-}
+type Papers = Pick<OverrideRequest, 'identity' | 'formerName' | 'formerBirthDate'>;
 
 /** Every proven name with every proven date, newest first: she may have enrolled between two corrections. */
 function provenIdentities({ identity, formerName, formerBirthDate }: Papers): Papers['identity'][] {
