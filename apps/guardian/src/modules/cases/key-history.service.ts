@@ -27,7 +27,7 @@ import { type ClaimSnapshot, findApproval } from '../claims/status/claim-snapsho
 import { ClaimStatusService } from '../claims/status/claim-status.service.js';
 import { FederationService } from '../membership/federation.service.js';
 import { StatementRepository, type StatementRow } from '../statements/statement.repository.js';
-import { contactOf, identityView } from './identity-view.js';
+import { contactOf, identityView, isContactAGround } from './identity-view.js';
 
 const TYPES = ['commit', 'policy', 'deletion', 'veto', 'check-in'] as const;
 /** Each plan costs a decryption, and a thief can sign many. Older acts are listed without their conditions. */
@@ -91,12 +91,19 @@ export class KeyHistoryService {
     const policies = acts.flatMap(({ policy }) => policy ?? []).filter(({ id }) => !copies.has(id));
     // Anyone can open a claim, and a plan names other people.
     const shown = snapshot.state.approvedAt === null ? [] : policies.slice(-MAX_PLANS);
+    const self = this.federation.findSelf(snapshot.membership.current)?.index;
+    const hasGround = snapshot.backups.some(
+      (each) =>
+        each.isClaimable &&
+        isContactAGround(snapshot, each, self) &&
+        each.record.commits.some(({ by }) => by === ownerKey),
+    );
     return Promise.all(
       acts.map(async ({ policy, ...act }) => ({
         ...act,
         conditions:
           policy !== undefined && shown.includes(policy)
-            ? await this.findConditions(policy, isRenamed(snapshot, act))
+            ? await this.findConditions(policy, isRenamed(snapshot, act) || hasGround)
             : null,
       })),
     );
