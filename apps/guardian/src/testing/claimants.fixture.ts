@@ -91,6 +91,8 @@ export interface VersionChoices {
   /** Leaves out the recovery path. */
   readonly isWill?: boolean;
   readonly unlock?: 'phrase' | 'quorum';
+  /** Marks the recovery path as locked by a name. Its words stay the same, which no node can tell. */
+  readonly isByName?: boolean;
   /** What the owner tells guardians beside a contact. */
   readonly plan?: Partial<Plan>;
 }
@@ -111,12 +113,14 @@ export async function sealFor(
     heirs,
     isWill = false,
     unlock = 'phrase',
+    isByName = false,
     plan = {},
   }: VersionChoices,
 ): Promise<SealedBackup> {
   const name =
     JSON.stringify([config.id, owner, policy, number, backupVersion, lookup, origin, heirs, unlock, plan]) +
-    (isWill ? 'will' : '');
+    (isWill ? 'will' : '') +
+    (isByName ? 'name' : '');
   const found =
     typeof lookup === 'string'
       ? parseLookupId(digestOf(lookup))
@@ -131,7 +135,9 @@ export async function sealFor(
         backupVersion,
         lookupId: found,
         paths: {
-          ...(isWill ? {} : { recovery: { unlock: 'memorable', memorable: normalizeMemorable('memorable') } }),
+          ...(isWill
+            ? {}
+            : { recovery: { unlock: isByName ? 'name' : 'memorable', memorable: normalizeMemorable('memorable') } }),
           ...(heirs === undefined ? {} : { inheritance: { unlock, memorable: normalizeMemorable('for heirs') } }),
         },
         secrets: [{ label: 'wallet', kind: 'bip39', bytes: SecretBytes.from(utf8(`seed of ${owner}`)) }],

@@ -30,6 +30,24 @@ const lacking = (missing: string) => ({ ...APPROVED, items: [item({ missing, ope
 const keyOf = (changes: Partial<ClaimantFacts>, day = 0) =>
   findClaimantStep({ ...OPEN, ...changes }, day * DAY)?.key ?? null;
 
+describe('the mail about a backup without a sentence', () => {
+  const recovery = { ...OPEN, ...APPROVED, kind: 'recovery', delayEndsAt: 7 * DAY, hasUnmatched: true } as const;
+
+  it('asks for a match, and never says that no backup was found', () => {
+    expect([keyOf(recovery, 1), keyOf(recovery, 8), keyOf({ ...APPROVED, hasUnmatched: true })]).toEqual(
+      Array(3).fill('missing-match'),
+    );
+  });
+
+  it('gives the date of a matched one, asks for no words, and mentions what is still unmatched', () => {
+    const facts = { ...recovery, items: [item({ isMatched: true, isWordless: true, opensAt: 9 * DAY })] };
+    expect([3, 9].map((day) => findClaimantStep(facts, day * DAY))).toMatchObject([
+      { event: 'waiting', date: 9 * DAY, hasUnmatched: true },
+      { event: 'ready', isWordless: true, hasUnmatched: true },
+    ]);
+  });
+});
+
 describe('the deadline of wills', () => {
   const released = { ...APPROVED, kind: 'recovery', status: 'released' } as const;
   const will = (status: 'ready' | 'expired' | 'taken-over', day: number) => ({

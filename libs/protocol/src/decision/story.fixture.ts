@@ -5,7 +5,7 @@ import type { ClaimedVersion } from './claimed-versions.js';
 import { datedOverridesOf } from './theft/dated-overrides.js';
 import { deriveClaim, type DerivedClaim } from './derive-claim.js';
 import { formerPoliciesOf } from './owner/federation-history.js';
-import type { ClaimRecord, ItemRecord, OwnerAct, ReleaseRecord, SeenItem } from './owner/records.js';
+import type { BackupMatch, ClaimRecord, ItemRecord, OwnerAct, ReleaseRecord, SeenItem } from './owner/records.js';
 import { releaseDecision } from './release-decision.js';
 import { asSeenBy } from './theft/reach.js';
 import { claimRules, type ClaimKind } from './votes/claim-rules.js';
@@ -45,6 +45,9 @@ export function statementAt(issuedAt: number): string {
   return dated.get(issuedAt)!;
 }
 
+const lockedByName = (paths: object): Unsigned =>
+  Object.fromEntries(Object.keys(paths).map((path) => [path, { unlock: path === 'recovery' ? 'name' : 'quorum' }]));
+
 /** A recovery waits one day here, which keeps stories short. Only a trial allows that. */
 const TRIAL = foundedFederation(5, { policies: { ...FIRST.config.policies, trial: true } }).membership;
 
@@ -58,6 +61,8 @@ export class Story {
   needsChoice = true;
   readonly items = new Map<string, Writable<ItemRecord>>();
   readonly releases: ReleaseRecord[] = [];
+  /** The items whose next versions have no sentence. */
+  readonly byName = new Set<string>();
   readonly bouncedAt = new Map<string, number>();
   /** Histories that branch from this story repeat its reshares, whose certificates are slow to parse. */
   readonly #configs = new Map<string, Unsigned>();
@@ -79,6 +84,11 @@ export class Story {
     const lists = { versions: [], commits: [], policies: [], deletions: [], takeOvers: [], otherActs: [] };
     this.items.set(backupId, { backupId, ownerKey, ...lists, overrides: [] });
     return this.renew(backupId, paths);
+  }
+
+  enrolByName(backupId: string, ownerKey = 'phone', paths: object = { recovery: {} }): this {
+    this.byName.add(backupId);
+    return this.enrol(backupId, ownerKey, paths);
   }
 
   /** Signs a policy, by default as part of a renewal that is not committed yet. */
@@ -106,7 +116,12 @@ export class Story {
     const version = { manifestId: `${id}${backupVersion}`, backupVersion, committedAt: this.now };
     commits.push({ policyId, stagedBy: this.now, deletableFrom: this.now, ...this.act(id), ...version });
     const paths = Object.fromEntries(Object.keys(body.paths).map((path) => [path, { unlock: 'phrase' }]));
-    versions.push({ madeBy, paths, source: { policyId }, ...version });
+    versions.push({
+      madeBy,
+      paths: this.byName.has(id) ? lockedByName(paths) : paths,
+      source: { policyId },
+      ...version,
+    });
     return this;
   }
 
@@ -199,6 +214,7 @@ export class Claim {
   readonly vetoes: OwnerAct[] = [];
   readonly vouches: Unsigned[] = [];
   readonly matches: Unsigned[] = [];
+  readonly backupMatches: BackupMatch[] = [];
   readonly certified: Unsigned[] = [];
   readonly holds: Unsigned[] = [];
   readonly overrides: Unsigned[] = [];
@@ -237,6 +253,25 @@ export class Claim {
       const body = { number: this.matches.length, issuedAt: this.story.now, seen, backups };
       this.matches.push({ id: `match ${body.number}`, by: this.story.by(index), body });
     }
+    return this.#certify();
+  }
+
+  matchBackup(
+    backupId: string,
+    ground: BackupMatch['ground'] = 'kit',
+    guardians = QUORUM,
+    lostAt: number | null = null,
+  ): this {
+    const { story } = this;
+    for (const index of guardians)
+      this.backupMatches.push({
+        backupId,
+        ground,
+        lostAt,
+        by: story.by(index),
+        issuedAt: story.now,
+        knownAt: story.now,
+      });
     return this.#certify();
   }
 
@@ -315,6 +350,7 @@ export class Claim {
       openedAt,
       votes,
       vetoes,
+      backupMatches: this.backupMatches,
       admittedAt: openedAt,
       isWithdrawn: false,
       stored: { status: 'open', expiresAt: 0 },
