@@ -132,7 +132,9 @@ export class RunningFederation {
   }
 
   /** An invite that a guardian makes on its console. */
-  async createInvite(choices: InviteChoices = {}): Promise<{ readonly inviteId: string; readonly code: string }> {
+  async createInvite(
+    choices: InviteChoices = {},
+  ): Promise<{ readonly inviteId: string; readonly code: string; readonly link: string }> {
     const { by = 1, uses = 1, expiresInSeconds = 3600, quotaBytes } = choices;
     return this.at(by).post('/admin/v1/invites', { uses, expiresInSeconds, ...(quotaBytes && { quotaBytes }) });
   }
