@@ -20,11 +20,18 @@ async function run(items: InheritedItem[], fits: string, before: Record<string, 
     async open({ manifestId, unlock, guessesLeft }) {
       tried.push(manifestId);
       if (manifestId === 'offline') throw OFFLINE;
-      if (unlock !== 'quorum' && !fits.includes(manifestId)) throw new WrongMemorableError(guessesLeft - 1);
+      if (unlock !== 'quorum' && unlock !== 'name' && !fits.includes(manifestId))
+        throw new WrongMemorableError(guessesLeft - 1);
     },
   });
   return { ...result, tried };
 }
+
+it('opens an item that is locked by a name although the phrase has failed, and reports its doubt', async () => {
+  const items = [item('a'), { ...item('named', 1, 'name'), doubt: 'contact-only' as const }, item('b')];
+  const expected = { opened: ['named'], doubted: ['named'], wrong: ['a'], untried: ['b'] };
+  expect(await run(items, '', { a: 'wrong' })).toMatchObject(expected);
+});
 
 describe('when one phrase is typed for several items', () => {
   const three = [item('a'), item('b'), item('c')];
