@@ -30,7 +30,7 @@ const untilOutlook = (device: string, outlook: string) =>
   waitFor(outlook, async () => (await mustSucceed('claim', 'status', ...state(device))).outlook === outlook);
 
 beforeAll(async () => {
-  const policies = { trial: true, recoveryDelaySeconds: 0 };
+  const policies = { trial: true, recoveryDelaySeconds: 0 } as const;
   federation = await RunningFederation.found({ inProcess: true, guardians: 3, policies });
   mkdirSync(path(''), { recursive: true });
 });

@@ -29,7 +29,13 @@ import {
   type EnrolRequest,
 } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
-import { DEFAULT_INHERITANCE, EMPTY_PLAN, kitIdOf, type IdentityInput } from '@wardkeep/protocol/internal';
+import {
+  DEFAULT_INHERITANCE,
+  EMPTY_PLAN,
+  kitIdOf,
+  type BackupId,
+  type IdentityInput,
+} from '@wardkeep/protocol/internal';
 import { ignoreCodes, RunningFederation, waitFor, type Answer } from '../harness/index.js';
 import { matchOn, type Ground } from '../support/claims/by-name.js';
 import { approveOn, dayOf, newIdentity, SharedTime, textOf } from '../support/claims/index.js';
@@ -47,7 +53,12 @@ const [SEED, PLANTED, FRESH] = [
 let federation: RunningFederation;
 let time: SharedTime;
 beforeAll(async () => {
-  const policies = { trial: true, recoveryDelaySeconds: 0, inheritanceWaitingSeconds: 0, openEnrolment: false };
+  const policies = {
+    trial: true,
+    recoveryDelaySeconds: 0,
+    inheritanceWaitingSeconds: 0,
+    openEnrolment: false,
+  } as const;
   federation = await RunningFederation.found({ inProcess: true, guardians: ALL.length, policies });
   time = new SharedTime(federation);
 });
@@ -178,8 +189,11 @@ describe('a backup that is locked by a name', () => {
 });
 
 describe('an unattended renewal', () => {
-  const unattended = (identity: IdentityInput, backupId: string) =>
-    ({ ...byName(identity), backupId, isUnattended: true }) as Parameters<typeof renew>[1];
+  const unattended = (identity: IdentityInput, backupId: BackupId) => ({
+    ...byName(identity),
+    backupId,
+    isUnattended: true,
+  });
 
   it('is signed as such, also when resumed, and is no sign of life', async () => {
     const recording = new RecordingTransport();
