@@ -34,12 +34,14 @@ function explainsAbsence(version: ClaimedVersion, all: readonly ClaimedVersion[]
 
 /**
  * The versions that a claimant may see: claimable ones, after approval and the earlier of their own and the federation's delay.
- * One that needs matches shows as soon as it has them, so that she learns its date and any doubt while there is time to act.
+ * A recovery sees one that needs matches as soon as it has them, so that she learns its date and any doubt while there is time to act.
  */
 export function visibleVersions<V extends ClaimedVersion>(state: ClaimState, versions: readonly V[], now: number): V[] {
   if (!isLive(state)) return [];
   const isDue = (each: V): boolean =>
-    each.byName !== null || isReached(state.delayEndsAt, now) || isReached(each.state.releasableAt, now);
+    (each.byName !== null && each.terms === null) ||
+    isReached(state.delayEndsAt, now) ||
+    isReached(each.state.releasableAt, now);
   return withoutUnmatched(versions).filter((each) => each.isClaimable && isDue(each));
 }
 

@@ -104,6 +104,7 @@ describe.each([
     claim.story.wait(10);
     expect(claim.matchBackup('a', 'contact', [1, 2]).outlook()).toEqual({ a1: 'NOT_MATCHED' });
     claim.matchBackup('a', 'contact', [3]).warn();
+    expect(shownTo(claim)).toMatchObject({ ids: [], hasUnmatched: false });
     expect(claim.outlook()).toEqual({ a1: Number(atOnce.outlook()['a1']) + 10 });
     expect(claim.version('a1').guessCap).toBeNull();
   });
@@ -129,9 +130,9 @@ describe('dropping a sentence', () => {
   it('leaves an earlier claim the version with the sentence, for good', () => {
     const claim = dropped().wait(6.9).claim().approve();
     expect(claim.outlook()).toEqual({ a1: 'NOT_APPROVED', a2: 'BACKUP_SUPERSEDED' });
-    claim.matchBackup('a').story.wait(20);
+    claim.matchBackup('a', 'contact').story.wait(20);
     expect(claim.outlook()).toEqual({ a1: 17.9, a2: 'BACKUP_SUPERSEDED' });
-    expect(claim.version('a1').claimAgainAt).toBe(START + 17 * DAY);
+    expect(claim.version('a1')).toMatchObject({ claimAgainAt: START + 17 * DAY, byName: { doubt: null } });
     expect(shownTo(claim)).toMatchObject({ ids: ['a1'], lost: [] });
   });
 

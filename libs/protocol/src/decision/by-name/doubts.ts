@@ -4,13 +4,16 @@ import type { ClaimedVersion } from '../claimed-versions.js';
 import { keyChangesOf, provenChangesOf, reachable, takeOversOf } from '../owner/key-chain.js';
 import { madeAt, type ClaimRecord, type ItemRecord } from '../owner/records.js';
 import type { SeedDoubt } from '../seed-doubt.js';
-import { countedMatches } from './backup-match.js';
+import { countedMatches, needsMatch } from './backup-match.js';
 
 /** Adds its doubt to each version that needs a match. The gravest comes first. */
 export function withDoubts(versions: readonly ClaimedVersion[], claim: ClaimRecord): readonly ClaimedVersion[] {
   if (versions.every(({ byName }) => byName === null)) return versions;
   const hasSeveralKeys = doSeveralOwnersFit(versions, claim);
   const findDoubt = (version: ClaimedVersion): SeedDoubt | null => {
+    // The version before a dropped sentence needs matches too, but its words show whose it is.
+    if (version.record.versions.some((each) => each.manifestId === version.manifestId && !needsMatch(each)))
+      return null;
     if (isAfterLoss(version)) return 'after-loss';
     if (hasSeveralKeys || wasLeftUnrenewed(version, claim)) return 'several-keys';
     return restsOnContactOnly(version, claim) ? 'contact-only' : null;

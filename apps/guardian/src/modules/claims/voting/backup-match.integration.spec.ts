@@ -202,15 +202,16 @@ describeOnBothEngines('a backup that is locked by a name', (databases) => {
   });
 
   it('announces a dropped sentence, and meanwhile hands over the version that has it', async () => {
-    await mail.start();
+    const server = await mail.start();
     const plan = { owner: { ...EMPTY_PLAN.owner, contact: '+254733000222', mail: 'joy@example.org' } };
     const first = await node.enrol('joy', {}, { plan });
     await mail.later(DAY);
     const second = await node.enrol('joy', {}, { plan, isByName: true, ...RENEWAL });
     const claimAgainAt = node.clock.now() + 7 * DAY;
-    expect(await mail.later(DAY)).toContainEqual(
-      expect.stringMatching(/^joy@.*conditions of your backup were changed/),
-    );
+    node.clock.time += DAY;
+    await node.sweeper.sweep();
+    await mail.settle();
+    expect(server.mails.join().replaceAll('=\r\n', '')).toContain('eased the conditions');
     const built = await node.openClaim();
     await voteWith(built, kit(first));
     await othersMatch(built, 'kit', { item: first });
