@@ -125,9 +125,13 @@ function backupLine(backup: ClaimedBackupStatus): string {
   const shown = `Backup ${backupId} of ${formatTime(committedAt)}: ${dispute ? 'disputed' : status}`;
   if (backup.unlock === 'name')
     return `${shown}, and needs no words.${isOlder === true ? ' OLDER VERSION: the guardians lost the latest one.' : ''}`;
+  const again =
+    backup.claimAgainAt === undefined
+      ? ''
+      : ` Its sentence was dropped, but only a claim opened from ${formatTime(backup.claimAgainAt)} needs none.`;
   const older =
     isOlder === true ? ' OLDER VERSION: the guardians lost the latest one, so use your words of that date.' : '';
-  return `${shown}, ${String(guessesLeft)} ${guessesLeft === 1 ? 'guess' : 'guesses'} left.${older}`;
+  return `${shown}, ${String(guessesLeft)} ${guessesLeft === 1 ? 'guess' : 'guesses'} left.${older}${again}`;
 }
 
 /** Several versions of a backup are claimable only after an override. */

@@ -98,7 +98,8 @@ interface GuessFormProps {
 export function GuessForm(props: GuessFormProps): React.JSX.Element {
   const { t } = useTranslation();
   const task = useTask();
-  const savedAt = savedAtIn(props.report, useFormat().time);
+  const format = useFormat();
+  const savedAt = savedAtIn(props.report, format.time);
   const { claim, federation, report, except = [], onOpened, onCounted } = props;
   const owned = restoredAmong(props.owned, report);
   const backups = backupsToOpen(report, except);
@@ -159,6 +160,11 @@ export function GuessForm(props: GuessFormProps): React.JSX.Element {
           />
         )}
         <DoubtNotice doubt={backup?.doubt} kind="recovery" />
+        {backup?.claimAgainAt === undefined ? null : (
+          <Alert color="yellow" variant="light" icon={<Icon name="warning" />}>
+            {t('guess.loosened', { when: format.time(backup.claimAgainAt) })}
+          </Alert>
+        )}
         {backup?.isOlder === true ? (
           <Alert color="yellow" variant="light" icon={<Icon name="warning" />}>
             {t(asksWords ? 'guess.older' : 'guess.byName.older')}
