@@ -35,6 +35,7 @@ export const MODULES = Object.freeze([
   'auth',
   'seal',
   'backups',
+  'member-list',
   'claims',
   'inheritance',
   'release',

@@ -24,6 +24,7 @@ const JOINS = new Map([
   ['backups/storage/backup.repository.ts', ['owners', 'statements']],
   ['backups/storage/retained-version.repository.ts', ['backups', 'statements']],
   ['backups/retention/due-versions.repository.ts', ['backups', 'statements']],
+  ['backups/storage/version-invite.repository.ts', ['backups', 'invites', 'owners']],
   ['backups/storage/epoch-part.repository.ts', ['backups']],
   ['backups/storage/owner-history.repository.ts', ['backups', 'settings']],
   ['backups/policies/plan-key.repository.ts', ['backups', 'statements']],

@@ -50,6 +50,7 @@ export { taskKindOf } from './cases/objections.js';
 export * from './cases/override-date.js';
 export * from './cases/override-tasks.js';
 export * from './cases/release-date.js';
+export * from './cases/similar-members.js';
 export * from './monitoring/blocking-mail-providers.js';
 export * from './monitoring/conditions.js';
 export * from './monitoring/recovery-outlook.js';

@@ -178,6 +178,7 @@ export * from './invite/link.js';
 export * from './invite/node-address.js';
 export * from './invite/paper-code.js';
 export * from './invite/printable-code.js';
+export * from './invite/reported-invites.js';
 export * from './invite/split-link.js';
 export * from './limits.js';
 export * from './membership/card-code.js';

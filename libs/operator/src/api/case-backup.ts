@@ -53,7 +53,7 @@ export const caseBackup = z.object({
       doubt: z.enum(SEED_DOUBTS).nullable(),
     })
     .optional(),
-  /** The guardian whose invite admitted its first owner, and whether that was a slip with her name. Absent if unknown. */
+  /** The guardian whose invite admitted this version, and whether that was a slip with its name. Absent if unknown. */
   invitedBy: z.object({ guardian: z.string(), isSlip: z.boolean() }).optional(),
   held: z.boolean(),
   /** Whether a newer version has replaced it. It gets no tickets or releases unless an override restores it. */

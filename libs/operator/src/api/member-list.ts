@@ -6,8 +6,8 @@ import { idText } from './id-text.js';
 export const MEMBER_LIST = Object.freeze({
   /** Rows in one request, so that it fits the default size of a body. Send a longer list in parts. */
   rowsPerRequest: 100,
-  /** Members on one guardian's list. */
-  most: 10_000,
+  /** Members on one guardian's list. A reshare hands all their slips over to the new guardians. */
+  most: 2000,
   /** A slip may lie in a drawer until the next yearly meeting. */
   slipDays: 366,
   /** Similar members in a case. */
@@ -54,7 +54,7 @@ export const memberView = z.object({
   isProtected: z.boolean(),
   /** Whether such a backup names an heir, or has a phrase for heirs. */
   hasHeir: z.boolean(),
-  /** Whether such a backup has a phone number, or an address or device that guardians can send to. */
+  /** Whether such a backup has a phone number, or an email address while this guardian sends mail. */
   canBeWarned: z.boolean(),
   /** Set while her backups are only under a name that she had before. She then has to present her new slip. */
   formerIdentity: person.optional(),
@@ -66,7 +66,7 @@ export const memberListResponse = z.object({ members: z.array(memberView) });
 export type MemberListResponse = ReadonlyView<z.infer<typeof memberListResponse>>;
 
 const addedRow = z.discriminatedUnion('outcome', [
-  /** `known`: the list already had this identity. It is unchanged, except that it takes a number if it had none. */
+  /** `known`: the list already had her, and takes her number if it had none. A namesake with another number is added. */
   z.object({ outcome: z.enum(['added', 'known']), memberId: idText }),
   /** `code` is an error code, such as `IDENTITY_DATE_INVALID`, `PHONE_INVALID` or `MEMBER_LIST_FULL`. */
   z.object({ outcome: z.literal('refused'), code: z.string(), detail: z.string() }),

@@ -1,6 +1,7 @@
 /** Peer API schemas for transferring the records of backups and claims (docs/protocol/replication.md). */
 import { canonicalize } from '@wardkeep/crypto/internal';
 import { ownerHistory } from '../decision/owner/owner-history.js';
+import { reportedInvites } from '../invite/reported-invites.js';
 import {
   backupIdField,
   digestField,
@@ -73,6 +74,8 @@ const recordReport = z.object({
   closedAt: timestampField.nullable().optional(),
   /** Key changes and signs of life on the other items of a backup's owner. */
   history: ownerHistory.optional(),
+  /** The invites that admitted a backup's versions. */
+  invited: reportedInvites.optional(),
   entries: z.array(recordEntry),
 });
 export type RecordReport = z.infer<typeof recordReport>;

@@ -1,6 +1,7 @@
 /** Merges guardians' reports on a backup or claim (docs/protocol/replication.md). Times are in ms since 1970. */
 import type { RecordEntry } from '../api/peer-records.js';
 import type { PeerStatement } from '../api/peer.js';
+import { corroboratedInvites, type ReportedInvites } from '../invite/reported-invites.js';
 import type { FederationSize, GuardianIndex } from '../membership/federation-size.js';
 import { corroboratedHistory, unlessEmpty, type OwnerHistory } from '../decision/owner/owner-history.js';
 
@@ -13,6 +14,7 @@ export interface HistoryReport {
   /** Time at which the claim ended permanently; null while it is live; undefined if the guardian abstains. */
   readonly closedAt?: number | null | undefined;
   readonly history?: OwnerHistory | undefined;
+  readonly invited?: ReportedInvites | undefined;
   readonly entries: readonly RecordEntry[];
 }
 
@@ -53,6 +55,8 @@ export interface MergedHistory {
   readonly reportedKeys: readonly string[];
   /** The history of the owner's other items, according to t witnesses. */
   readonly history?: OwnerHistory;
+  /** The invites that admitted a backup, according to t witnesses. Absent if none reports any. */
+  readonly invited?: ReportedInvites;
   readonly claim: ReportedStatus;
   readonly entries: readonly MergedEntry[];
 }
@@ -77,7 +81,11 @@ export function mergeReports(reports: readonly HistoryReport[], size: Federation
     }
   const entries = [...byText].map(([text, { from, listed }]) => ({ text, from, ...mergeEntry(listed, size, now) }));
   const history = unlessEmpty(corroboratedHistory(witnesses, size));
-  return { ownerKey: agreed ?? null, reportedKeys, claim: statusOf(witnesses, size, now), entries, ...history };
+  const ownerKey = agreed ?? null;
+  const invited = witnesses.some((each) => each.invited !== undefined) && {
+    invited: corroboratedInvites(witnesses, ownerKey, size),
+  };
+  return { ownerKey, reportedKeys, claim: statusOf(witnesses, size, now), entries, ...history, ...invited };
 }
 
 function mergeEntry(

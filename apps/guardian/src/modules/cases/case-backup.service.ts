@@ -6,6 +6,7 @@ import { Database } from '../../platform/database/index.js';
 import { PlanService } from '../backups/policies/plan.service.js';
 import { BackupPartRepository } from '../backups/storage/backup-part.repository.js';
 import { findHeader } from '../backups/storage/stored-backup.js';
+import { VersionInviteRepository } from '../backups/storage/version-invite.repository.js';
 import type { BackupSnapshot, ClaimSnapshot } from '../claims/status/claim-snapshot.js';
 import { GroundsService, waysToReach } from '../claims/voting/grounds.service.js';
 import { findUnsignedOverride } from '../claims/voting/own-overrides.js';
@@ -27,6 +28,7 @@ export class CaseBackupService {
     private readonly db: Database,
     private readonly federation: FederationService,
     private readonly parts: BackupPartRepository,
+    private readonly invites: VersionInviteRepository,
     private readonly counters: GuessCounterService,
     private readonly plans: PlanService,
     private readonly heirs: InheritanceCaseService,
@@ -110,6 +112,7 @@ export class CaseBackupService {
       toOverride: this.findOverride(backup, snapshot),
       guesses: { spent, limit: counter.limit, left: guessesLeft(counter.limit, spent) },
       heirs: await this.heirs.describeBackup(backup, snapshot, people),
+      ...(await this.inviterOf(backup, snapshot)),
     };
   }
 
@@ -140,6 +143,17 @@ export class CaseBackupService {
         doubt: byName.isMatched ? byName.doubt : null,
       },
     };
+  }
+
+  /** The inviter may have left since. */
+  private async inviterOf(
+    { row }: BackupSnapshot,
+    { membership }: ClaimSnapshot,
+  ): Promise<Pick<CaseBackup, 'invitedBy'>> {
+    const invite = await this.invites.find(this.db, row.manifest_id);
+    const guardians = membership.chain.flatMap(({ config }) => config.guardians);
+    const inviter = guardians.findLast(({ index }) => index === invite?.issuer_index);
+    return inviter === undefined ? {} : { invitedBy: { guardian: inviter.name, isSlip: invite?.is_slip === 1 } };
   }
 
   private findOverride(backup: BackupSnapshot, snapshot: ClaimSnapshot): OverrideScope | null {

@@ -7,6 +7,7 @@ import {
   type CasesQuery,
   type CasesResponse,
   type CaseView,
+  findUnfoundIdentity,
   type HoldRequest,
   type MatchRequest,
   type PracticeRequest,
@@ -22,6 +23,7 @@ import { IntakeLimitService } from '../claims/intake/intake-limit.service.js';
 import { PracticeService } from '../claims/intake/practice.service.js';
 import { BounceService } from '../inheritance/bounce.service.js';
 import { MatchService } from '../inheritance/match.service.js';
+import { MemberListService } from '../member-list/member-list.service.js';
 import { UnlockService } from '../release/attempts/unlock.service.js';
 import { CasesService } from './cases.service.js';
 import { ReleaseDatesService } from './release-dates.service.js';
@@ -39,6 +41,7 @@ export class CasesController {
     private readonly practice: PracticeService,
     private readonly bounces: BounceService,
     private readonly dates: ReleaseDatesService,
+    private readonly members: MemberListService,
   ) {}
 
   @Route(ADMIN_API.cases)
@@ -48,9 +51,16 @@ export class CasesController {
   }
 
   @Route(ADMIN_API.case)
-  async get(@Param('claimId') claimId: string, @Query() { page }: CaseQuery): Promise<CaseView> {
+  async get(
+    @Param('claimId') claimId: string,
+    @Query() { page }: CaseQuery,
+    @Operator() { role }: OperatorCaller,
+  ): Promise<CaseView> {
     await this.dates.refreshCase(claimId);
-    return this.cases.get(claimId, page);
+    const view = await this.cases.get(claimId, page);
+    const sought = role === 'viewer' ? null : findUnfoundIdentity(view);
+    const similarMembers = sought === null ? [] : await this.members.listSimilar(sought);
+    return similarMembers.length === 0 ? view : { ...view, similarMembers };
   }
 
   @Route(ADMIN_API.evidence)

@@ -4,6 +4,7 @@ import { BackupsModule } from '../backups/backups.module.js';
 import { ClaimsModule } from '../claims/claims.module.js';
 import { InvitesModule } from '../federation/invites/invites.module.js';
 import { InheritanceModule } from '../inheritance/inheritance.module.js';
+import { MemberListModule } from '../member-list/member-list.module.js';
 import { RecoveryModule } from '../recovery/recovery.module.js';
 import { ReleaseModule } from '../release/release.module.js';
 import { AssignmentsController } from './assignments.controller.js';
@@ -38,7 +39,16 @@ import { ReleaseDatesService } from './release-dates.service.js';
 
 /** The operators' view of claims. */
 @Module({
-  imports: [AuthModule, BackupsModule, ClaimsModule, InheritanceModule, InvitesModule, RecoveryModule, ReleaseModule],
+  imports: [
+    AuthModule,
+    BackupsModule,
+    ClaimsModule,
+    InheritanceModule,
+    InvitesModule,
+    MemberListModule,
+    RecoveryModule,
+    ReleaseModule,
+  ],
   controllers: [
     AssignmentsController,
     CaseNotesController,

@@ -142,10 +142,10 @@ describeOnBothEngines('when a signer reaches the bound of a statement type', (da
   });
 
   it.each<[type: string, most: number, within: number, begin: () => Promise<SignNth>]>([
-    ['invite', 1000, MONTH, async () => as('invite', () => invite())],
+    ['invite', 3000, MONTH, async () => as('invite', () => invite())],
     [
       'invite-revocation',
-      1000,
+      3000,
       MONTH,
       async () => {
         const known = invite();

@@ -129,7 +129,7 @@ export class ChangeFeedService implements OnModuleInit {
 const ACTIONS: readonly (readonly [RegExp, AdminEvent['kind']])[] = [
   [/^(operator|login|passkey|key-source)\./, 'operators'],
   [/^(federation|node|reshare)\./, 'federation'],
-  [/^invite\./, 'invites'],
+  [/^(invite|member)\./, 'invites'],
   [/^case\.(note|unnote|assign)$/, 'cases'],
 ];
 

@@ -9,6 +9,7 @@ import { BackupRepository, type VersionRow } from '../backups/storage/backup.rep
 import { findCommitFacts, isStagedAsCommitted } from '../backups/storage/commit-facts.js';
 import { OwnerHistoryRepository } from '../backups/storage/owner-history.repository.js';
 import { VersionColumnsService } from '../backups/storage/version-columns.service.js';
+import { VersionInviteService } from '../backups/storage/version-invite.service.js';
 import { FederationService } from '../membership/federation.service.js';
 import { StatementRepository } from '../statements/statement.repository.js';
 import { BackupEntryService } from './backup-entry.service.js';
@@ -49,6 +50,7 @@ export class BackupRecordService {
     private readonly columns: VersionColumnsService,
     private readonly backupEntries: BackupEntryService,
     private readonly histories: OwnerHistoryRepository,
+    private readonly invites: VersionInviteService,
   ) {}
 
   /**
@@ -65,6 +67,7 @@ export class BackupRecordService {
     if (newest === undefined) return { isLocked: false, isSettled: true, record, rest: [] };
     const rest = await this.backupEntries.save(tx, record, newest, versions, now);
     if (record.history !== undefined) await this.histories.add(tx, backupId, record.history);
+    if (record.invited !== undefined) await this.invites.adopt(tx, versions, record.ownerKey, record.invited);
     const lacksPolicy = await this.#deriveVersions(tx, backupId, versions);
     await this.columns.refresh(tx, backupId);
     await this.#keepPlanKeys(tx, record, isNew);

@@ -10,6 +10,7 @@ import { Clock } from '../../platform/clock/clock.js';
 import { Database, type Reads } from '../../platform/database/index.js';
 import { BackupRepository } from '../backups/storage/backup.repository.js';
 import { PendingRecordService } from '../backups/storage/pending-record.service.js';
+import { VersionInviteService } from '../backups/storage/version-invite.service.js';
 import { ClaimRepository } from '../claims/claim.repository.js';
 import { OwnerRecordService } from '../claims/status/owner-record.service.js';
 import { FederationService } from '../membership/federation.service.js';
@@ -29,6 +30,7 @@ export class LocalRecordService {
     private readonly claims: ClaimRepository,
     private readonly pending: PendingRecordService,
     private readonly owners: OwnerRecordService,
+    private readonly invites: VersionInviteService,
   ) {}
 
   /**
@@ -42,7 +44,8 @@ export class LocalRecordService {
       const newest = versions.find((row) => row.committed_at !== null);
       if (newest === undefined) return { ownerKey: null };
       const history = unlessEmpty(await this.owners.getHistory(shared, newest));
-      return { ownerKey: signingKeyField.parse(newest.owner_key), ...history };
+      const invited = await this.invites.report(this.db, subject.id);
+      return { ownerKey: signingKeyField.parse(newest.owner_key), ...history, invited };
     }
     const claim = await this.claims.find(this.db, subject.id);
     const abstains = this.federation.lacksParts || (await this.pending.findLocked(this.db, [subject])).size > 0;

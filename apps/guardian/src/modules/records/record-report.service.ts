@@ -100,7 +100,7 @@ export class RecordReportService {
       const rows = (await this.local.listStatements(subject)).slice(reports.length === 0 ? skip : 0);
       const state = await this.local.stateOf(subject, reads);
       reports.push({ entries, ...state });
-      size += JSON.stringify(state.history ?? '').length;
+      size += JSON.stringify(state).length;
       for (const row of rows) {
         if (size > RESPONSE_CHARACTERS) return { reports, isCut: true };
         const { id, type, text, attachments, shared, received_at: receivedAt } = row;

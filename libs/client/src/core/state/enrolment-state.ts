@@ -3,6 +3,7 @@ import {
   backupIdField,
   backupVersionField,
   base64urlUpTo,
+  digestField,
   envelopeTextField,
   federationIdField,
   LIMITS,
@@ -124,6 +125,8 @@ export const enrolmentState = z.strictObject({
   receipts: perGuardian({ receipt: envelopeTextField }),
   /** The signed commit; null until there are enough receipts. */
   commit: envelopeTextField.nullable(),
+  /** Lets a slip show that it is for this version's identity. */
+  slipSalt: digestField.optional(),
   startedAt: timestampField,
   /** Set once it has failed because a guardian was unreachable. */
   isWaiting: z.literal(true).optional(),

@@ -18,6 +18,7 @@ import {
   type BackupOrigin,
   type IdentityInput,
   type InheritancePolicy,
+  slipSaltOf,
   type LookupId,
   type Path,
   type PathToSeal,
@@ -233,6 +234,7 @@ export async function sealVersion(
     receipts: [],
     ...(vaultShares.length === 0 ? {} : { vaultShares: [...vaultShares] }),
     commit: null,
+    slipSalt: slipSaltOf(await lookupId),
     startedAt: context.clock.now(),
   };
   return { entry, origin, owner, lookupId: await lookupId };

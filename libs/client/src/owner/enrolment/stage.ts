@@ -108,7 +108,9 @@ async function sendParts(
   const inForce = { configId: membership.current.id };
   const { token } = getFederationState(await readState(context), federation.federationId);
   const common = {
-    ...(token === null ? {} : { invite: signInviteUse(token.reveal(), federation.federationId, stored.ownerKey) }),
+    ...(token === null
+      ? {}
+      : { invite: signInviteUse(token.reveal(), federation.federationId, stored.ownerKey, stored.slipSalt) }),
     manifest: stored.manifest,
     epochPart: stored.epochPart,
     policy: stored.policy,

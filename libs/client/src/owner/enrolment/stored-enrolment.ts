@@ -139,7 +139,7 @@ export function withoutEnrolments(state: DeviceState, isGone: (entry: StoredEnro
  */
 export async function saveBackup(context: ClientContext, entry: StoredEnrolment, endsAt?: number): Promise<void> {
   const committedAt = federationTime(context, entry);
-  const { parcels, policyParcels, payload, commit, startedAt, isWaiting, ...version } = entry;
+  const { parcels, policyParcels, payload, commit, slipSalt, startedAt, isWaiting, ...version } = entry;
   const backup = { ...version, committedAt, ...(endsAt !== undefined && { endsAt }) };
   const signedAt = parseEnvelope(commit ?? entry.manifest).body.issuedAt;
   await changeState(context, (state) => ({

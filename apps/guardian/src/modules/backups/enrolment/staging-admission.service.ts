@@ -22,6 +22,7 @@ import { backupProblem, upgradeNeeded } from '../storage/backup-problems.js';
 import { BackupRepository, type VersionRow } from '../storage/backup.repository.js';
 import { QuotaService } from '../storage/quota.service.js';
 import { RetainedVersionRepository } from '../storage/retained-version.repository.js';
+import { VersionInviteService } from '../storage/version-invite.service.js';
 import { WindingDownService } from '../../federation/winding-down/winding-down.service.js';
 import { FederationService } from '../../membership/federation.service.js';
 import type { StatementOrigin } from '../../statements/statement-handler.js';
@@ -29,7 +30,12 @@ import { findBody, isIntact } from '../storage/stored-backup.js';
 
 /** A version is either submitted by its owner or delivered by a peer with a commit. */
 export type StagingRights =
-  | { readonly kind: 'owner'; readonly tokenKey: string | undefined; readonly holders: readonly GuardianIndex[] }
+  | {
+      readonly kind: 'owner';
+      readonly tokenKey: string | undefined;
+      readonly slipNonce: string | undefined;
+      readonly holders: readonly GuardianIndex[];
+    }
   | {
       readonly kind: 'delivered';
       readonly origin: StatementOrigin;
@@ -52,6 +58,7 @@ export class StagingAdmissionService {
     private readonly quotas: QuotaService,
     private readonly statements: StatementRepository,
     private readonly retained: RetainedVersionRepository,
+    private readonly invites: VersionInviteService,
   ) {}
 
   /** Cheap checks before an unauthenticated caller's payload is read. The transaction repeats them on verified data. */
@@ -87,21 +94,17 @@ export class StagingAdmissionService {
   ): Promise<void> {
     const byOwner = rights.kind === 'owner';
     const { ownerKey, backupId } = backup.enrolment.manifest.body.header;
+    const { policies } = backup.membership;
+    const quota = { ownerKey, bytes: backup.storedBytes, isKnownOwner: versions.length > 0 || !byOwner, policies, now };
     await together([
       byOwner
         ? this.rights.requireUnreported(tx, { ownerKey, backupId, lookupTag: backup.lookupTag })
         : Promise.resolve(),
       this.requireFewBackups(tx, backup, now),
       this.requireSuccessor(tx, backup, versions, rights, now),
-      this.quotas.reserve(tx, {
-        ownerKey,
-        bytes: backup.storedBytes,
-        tokenKey: byOwner ? rights.tokenKey : undefined,
-        isKnownOwner: versions.length > 0 || !byOwner,
-        quotaElsewhere: byOwner ? undefined : rights.quotaBytes,
-        policies: backup.membership.policies,
-        now,
-      }),
+      byOwner
+        ? this.invites.admit(tx, backup, { ...quota, tokenKey: rights.tokenKey }, rights.slipNonce)
+        : this.quotas.reserve(tx, { ...quota, tokenKey: undefined, quotaElsewhere: rights.quotaBytes }),
     ]);
   }
 

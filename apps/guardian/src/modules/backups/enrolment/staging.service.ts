@@ -77,7 +77,9 @@ export class StagingService {
     const tokenKey = await this.tokenOf(invite, prepared);
     const holders = await this.holdersOf(receipts, prepared);
     await this.reserveDisk(prepared.storedBytes);
-    return this.db.write((tx) => this.store(tx, prepared, { kind: 'owner', tokenKey, holders }));
+    return this.db.write((tx) =>
+      this.store(tx, prepared, { kind: 'owner', tokenKey, slipNonce: invite?.slipNonce, holders }),
+    );
   }
 
   /** Reserves disk space for a received payload, or throws ProblemError DISK_FULL. */

@@ -7,6 +7,7 @@ import { BackupPartRepository } from './backup-part.repository.js';
 import { BackupRepository } from './backup.repository.js';
 import { encryptLookup, findLookup } from './parts-at-rest.js';
 import { PayloadRepository } from './payload.repository.js';
+import { VersionInviteRepository } from './version-invite.repository.js';
 
 /** Re-encrypts lookup ids and erases shares when an epoch ends. */
 @Injectable()
@@ -18,6 +19,7 @@ export class BackupEpochService implements EpochContents {
     private readonly parts: BackupPartRepository,
     private readonly payloads: PayloadRepository,
     private readonly parcels: AbsentParcelRepository,
+    private readonly invites: VersionInviteRepository,
   ) {}
 
   async reencrypt(tx: Tx, toEpoch: number, limit: number): Promise<number> {
@@ -39,6 +41,6 @@ export class BackupEpochService implements EpochContents {
 
   /** Deletes version rows, which hold the lookup tags. Signed statements stay, because they are in the log. */
   async depart(tx: Tx): Promise<void> {
-    for (const table of [this.payloads, this.parcels, this.backups]) await table.dropAll(tx);
+    for (const table of [this.payloads, this.parcels, this.invites, this.backups]) await table.dropAll(tx);
   }
 }

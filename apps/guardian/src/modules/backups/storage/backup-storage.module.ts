@@ -18,6 +18,8 @@ import { RetainedVersionRepository } from './retained-version.repository.js';
 import { StoredVersionRepository } from './stored-version.repository.js';
 import { VersionColumnsService } from './version-columns.service.js';
 import { VersionIntegrityService } from './version-integrity.service.js';
+import { VersionInviteRepository } from './version-invite.repository.js';
+import { VersionInviteService } from './version-invite.service.js';
 
 const EXPORTED = [
   AbsentParcelRepository,
@@ -37,6 +39,8 @@ const EXPORTED = [
   StoredVersionRepository,
   VersionColumnsService,
   VersionIntegrityService,
+  VersionInviteRepository,
+  VersionInviteService,
 ];
 
 /** Stores backup versions with their shares and payloads, and accounts for quotas and damage. */

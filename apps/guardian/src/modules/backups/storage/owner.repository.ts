@@ -34,7 +34,18 @@ export class OwnerRepository {
     await tx.run(query.where('owner_key', '=', ownerKey).where('quota_bytes', '<', bytes));
   }
 
-  /** Gives a key that takes over a backup its predecessor's quota and, if it is new, invite and age. Usage stays. */
+  /** Lets a key enrol under any name, for good. */
+  async free(tx: Tx, ownerKey: string): Promise<void> {
+    await tx.run(kysely.updateTable('owners').set({ needs_slip: 0 }).where('owner_key', '=', ownerKey));
+  }
+
+  /** Makes a key need a slip for each new name, unless it is known to be free. */
+  async restrict(tx: Tx, ownerKey: string): Promise<void> {
+    const query = kysely.updateTable('owners').set({ needs_slip: 1 });
+    await tx.run(query.where('owner_key', '=', ownerKey).where('needs_slip', 'is', null));
+  }
+
+  /** Gives a key that takes over a backup its predecessor's quota and, if it is new, invite, age and need for slips. Usage stays. */
   async inherit(tx: Tx, from: string, to: string): Promise<void> {
     const former = await this.find(tx, from);
     if (former === null) return;

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
-import { type FederationPolicies, LIMITS } from '@wardkeep/protocol/internal';
+import { type FederationPolicies, invite as inviteStatement, LIMITS } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
-import type { Reads, Tx } from '../../../platform/database/index.js';
+import type { Reads, Row, Tx } from '../../../platform/database/index.js';
 import { FirstCopiesService } from '../../federation/invites/first-copies.service.js';
 import { type InviteRow, InvitesRepository } from '../../federation/invites/invites.repository.js';
 import { backupProblem } from './backup-problems.js';
@@ -10,8 +10,17 @@ import { RetainedVersionRepository } from './retained-version.repository.js';
 
 /** Quota of an owner key without an invite, as a multiple of the maximum payload size. */
 const OPEN_QUOTA_PAYLOADS = 4;
+const MAX_QUOTA_BYTES = inviteStatement.shape.quotaBytes.maxValue ?? Infinity;
 
-interface QuotaRequest {
+/** The identity of a version that its owner stages. */
+export interface StagedName {
+  /** Whether the presented slip, which has this digest, names it. */
+  isOnSlip(identityDigest: string): boolean;
+  /** Whether the owner key already holds a version under it. */
+  readonly isHeld: boolean;
+}
+
+export interface QuotaRequest {
   readonly ownerKey: string;
   readonly bytes: number;
   /** Public key of an enrolment token that the owner has proved to hold, base64url. */
@@ -20,6 +29,8 @@ interface QuotaRequest {
   readonly isKnownOwner: boolean;
   /** The key's quota at the delivering guardian, where an invite may have granted more than the default. */
   readonly quotaElsewhere?: number | undefined;
+  /** Absent for a delivered version, whose holders have checked it. */
+  readonly name?: StagedName | undefined;
   readonly policies: FederationPolicies;
   readonly now: number;
 }
@@ -51,12 +62,13 @@ export class QuotaService {
     const fitsIn = (quotaBytes: number) => this.fits(reader, ownerKey, needed, quotaBytes);
     if (await fitsIn(quota)) return;
     const invite = await this.findPresented(reader, request);
-    if (invite === null || !(await fitsIn(invite.quotaBytes))) throw exceeded();
+    if (invite === null || !(await fitsIn(quotaWith(invite, quota)))) throw exceeded();
     const problem = findLapse(invite, request.now);
-    if (problem !== null) throw problem;
+    if (problem !== null) throw isSlip(invite) && invite.used > 0 ? exceeded() : problem;
     if (invite.used < invite.uses) return;
     // A concurrent request from the same key may have just raised the quota with the last use.
-    if (!(await fitsIn((await this.owners.find(reader, ownerKey))?.quota_bytes ?? 0))) throw usedUp(invite);
+    if (!(await fitsIn((await this.owners.find(reader, ownerKey))?.quota_bytes ?? 0)))
+      throw isSlip(invite) ? exceeded() : usedUp(invite);
   }
 
   /** @throws ProblemError INVITE_UNKNOWN, INVITE_REVOKED, INVITE_EXPIRED, INVITE_USED_UP or COPIES_NEEDED unless it admits a new owner key. */
@@ -103,49 +115,58 @@ export class QuotaService {
   }
 
   /**
-   * Reserves quota for an owner key, admitting the key first if it is new. A larger invite raises the quota.
+   * Reserves quota for an owner key, admitting the key first if it is new. A larger invite raises the quota, and a further
+   * slip adds its own.
    *
+   * @returns The invite of which this took a use, if any.
    * @throws ProblemError QUOTA_EXCEEDED, INVITE_REQUIRED, INVITE_UNKNOWN, INVITE_REVOKED, INVITE_EXPIRED,
-   *   INVITE_USED_UP.
+   *   INVITE_USED_UP, INVITE_OTHER_NAME.
    */
-  async reserve(tx: Tx, request: QuotaRequest): Promise<void> {
-    const { ownerKey, bytes } = request;
+  async reserve(tx: Tx, request: QuotaRequest): Promise<InviteRow | null> {
+    const { ownerKey, bytes, name } = request;
     const owner = await this.owners.find(tx, ownerKey);
-    if (owner !== null) {
-      const quota = await this.raised(tx, request, owner.quota_bytes);
-      if (quota > owner.quota_bytes) await this.owners.raiseQuota(tx, ownerKey, quota);
-      if (await this.addBytes(tx, ownerKey, bytes)) return;
-      throw exceeded();
-    }
-    const granted = await this.admit(tx, request);
-    if (bytes > granted.quota_bytes) throw exceeded();
-    await this.owners.insert(tx, { owner_key: ownerKey, ...granted, used_bytes: bytes, created_at: request.now });
+    if (owner === null) return this.admit(tx, request);
+    const needsInvite = owner.needs_slip === 1 && name?.isHeld === false;
+    const taken = await (needsInvite ? this.useInvite(tx, request) : this.takeIfUseful(tx, request, owner.quota_bytes));
+    const quota = Math.max(quotaWith(taken, owner.quota_bytes), request.quotaElsewhere ?? 0);
+    if (quota > owner.quota_bytes) await this.owners.raiseQuota(tx, ownerKey, quota);
+    if (taken !== null && !isSlip(taken)) await this.owners.free(tx, ownerKey);
+    if (await this.addBytes(tx, ownerKey, bytes)) return taken;
+    throw exceeded();
   }
 
   /**
-   * Takes a larger invite at once, not when the quota is full, so that all guardians do before it expires. Devices
-   * present their last invite for ever, so an unusable one is no error.
+   * Takes a larger invite or her own slip at once, not when the quota is full, so that all guardians do before it expires.
+   * Devices present their last invite for ever, so an unusable one is no error.
    */
-  private async raised(tx: Tx, request: QuotaRequest, quota: number): Promise<number> {
+  private async takeIfUseful(tx: Tx, request: QuotaRequest, quota: number): Promise<InviteRow | null> {
     const invite = await this.findPresented(tx, request);
-    const isLarger = invite !== null && invite.quotaBytes > quota && findLapse(invite, request.now) === null;
-    if (isLarger && (await this.invites.takeUse(tx, invite.inviteId))) return invite.quotaBytes;
-    return Math.max(quota, request.quotaElsewhere ?? 0);
+    if (invite === null || findLapse(invite, request.now) !== null || !admitsName(invite, request)) return null;
+    const isUseful = invite.used < invite.uses && (isSlip(invite) || invite.quotaBytes > quota);
+    return isUseful && (await this.invites.takeUse(tx, invite.inviteId)) ? invite : null;
   }
 
   private async findPresented(reader: Reads, { tokenKey }: QuotaRequest): Promise<InviteRow | null> {
     return tokenKey === undefined ? null : this.invites.findByToken(reader, tokenKey);
   }
 
-  private async admit(tx: Tx, request: QuotaRequest): Promise<{ invite_id: string | null; quota_bytes: number }> {
-    const { tokenKey, policies, now } = request;
+  private async admit(tx: Tx, request: QuotaRequest): Promise<InviteRow | null> {
+    const { ownerKey, bytes, tokenKey, isKnownOwner, policies, now } = request;
+    const insert = async (granted: Pick<Row<'owners'>, 'invite_id' | 'quota_bytes' | 'needs_slip'>): Promise<void> => {
+      if (bytes > granted.quota_bytes) throw exceeded();
+      await this.owners.insert(tx, { owner_key: ownerKey, ...granted, used_bytes: bytes, created_at: now });
+    };
     // A key installed by a released claim needs no invite, and its device may present one that is used up.
-    if (tokenKey === undefined || request.isKnownOwner) {
-      const quota = await this.raised(tx, request, this.openQuota(policies, request.isKnownOwner));
-      return { invite_id: null, quota_bytes: quota };
+    if (tokenKey === undefined || isKnownOwner) {
+      const open = this.openQuota(policies, isKnownOwner);
+      const taken = await this.takeIfUseful(tx, request, open);
+      const quota = Math.max(quotaWith(taken, open), request.quotaElsewhere ?? 0);
+      await insert({ invite_id: null, quota_bytes: quota, needs_slip: isKnownOwner ? null : 0 });
+      return taken;
     }
-    const { inviteId, quotaBytes } = await this.useInvite(tx, tokenKey, now);
-    return { invite_id: inviteId, quota_bytes: quotaBytes };
+    const taken = await this.useInvite(tx, request);
+    await insert({ invite_id: taken.inviteId, quota_bytes: taken.quotaBytes, needs_slip: isSlip(taken) ? 1 : 0 });
+    return taken;
   }
 
   private openQuota({ openEnrolment, payloadBytes }: FederationPolicies, isKnownOwner: boolean): number {
@@ -154,15 +175,20 @@ export class QuotaService {
     return OPEN_QUOTA_PAYLOADS * payloadBytes;
   }
 
-  private async useInvite(tx: Tx, tokenKey: string, now: number): Promise<InviteRow> {
-    const found = await this.findInvite(tx, tokenKey, now);
+  private async useInvite(tx: Tx, request: QuotaRequest): Promise<InviteRow> {
+    if (request.tokenKey === undefined) throw otherName();
+    const found = await this.findPresented(tx, request);
+    if (found === null) throw unknown();
+    if (!admitsName(found, request)) throw otherName();
+    const problem = findLapse(found, request.now);
+    if (problem !== null) throw problem;
     if (await this.invites.takeUse(tx, found.inviteId)) return found;
     throw usedUp(found);
   }
 
   private async findInvite(reader: Reads, tokenKey: string, now: number): Promise<InviteRow> {
     const found = await this.invites.findByToken(reader, tokenKey);
-    if (found === null) throw backupProblem('INVITE_UNKNOWN', 'no invite has this token');
+    if (found === null) throw unknown();
     const problem = findLapse(found, now);
     if (problem !== null) throw problem;
     return found;
@@ -174,6 +200,23 @@ function findLapse({ revokedAt, expiresAt }: InviteRow, now: number): Error | nu
   return expiresAt <= now ? backupProblem('INVITE_EXPIRED', 'invite has expired') : null;
 }
 
+const isSlip = ({ identityDigest }: InviteRow): boolean => identityDigest !== null;
+
+const admitsName = ({ identityDigest }: InviteRow, { name }: QuotaRequest): boolean =>
+  identityDigest === null || name?.isOnSlip(identityDigest) === true;
+
+/** People who share a phone share its key, so each slip brings its own quota. */
+function quotaWith(invite: InviteRow | null, quota: number): number {
+  if (invite === null) return quota;
+  return Math.max(quota, isSlip(invite) ? Math.min(quota + invite.quotaBytes, MAX_QUOTA_BYTES) : invite.quotaBytes);
+}
+
+const unknown = () => backupProblem('INVITE_UNKNOWN', 'no invite has this token');
+const otherName = () =>
+  backupProblem(
+    'INVITE_OTHER_NAME',
+    'a slip admits only the name and date of birth on it, so this identity needs its own slip',
+  );
 const exceeded = () => backupProblem('QUOTA_EXCEEDED', 'payload exceeds the quota of this owner key');
 const usedUp = ({ uses }: InviteRow) =>
   backupProblem('INVITE_USED_UP', `all ${String(uses)} uses of this invite are taken`);

@@ -1,7 +1,7 @@
 import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import { conflictKey, inviteIdField, signingKeyField } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
-import { Database } from '../../../platform/database/index.js';
+import { Database, type Row, type Tx } from '../../../platform/database/index.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
 import type { RepeatingTask } from '../../../platform/tasks/repeating-task.js';
 import { TaskRegistry } from '../../../platform/tasks/task-registry.js';
@@ -12,8 +12,10 @@ import { StatementService } from '../../statements/statement.service.js';
 import { InvitesRepository } from './invites.repository.js';
 
 const EVERY_MS = 30_000;
-/** Peers accept 1,000 invites a month from one key, and new invites need their share of those. */
-const MAX_HANDED_OVER = 500;
+/** Peers accept 3,000 invites a month from one key, and new invites need their share of those. */
+const MAX_HANDED_OVER = 2500;
+/** Signatures per transaction, for which all other writes wait. */
+const BATCH = 50;
 
 /**
  * Signs open invites again after a reshare. A newcomer gets none from before the epoch that it ends, and an enrolment needs every
@@ -57,22 +59,35 @@ export class InviteHandoverWorker implements OnApplicationBootstrap {
     if (self === undefined || indexes.every((index) => founders.includes(index))) return;
     const { signingKey } = this.federation.ownPosition(membership);
     if (this.#doneWith === signingKey) return;
-    await this.db.write(async (tx) => {
-      for (const row of await this.invites.listOpen(tx, this.clock.now(), MAX_HANDED_OVER)) {
-        // The longest-serving guardian stands in for an issuer who has left.
-        if (self !== (indexes.includes(row.issuer_index) ? row.issuer_index : Math.min(...indexes))) continue;
-        const statement = await this.federation.sign('invite', {
-          inviteId: inviteIdField.parse(row.invite_id),
-          tokenKey: signingKeyField.parse(row.token_key),
-          uses: row.uses - row.used,
-          expiresAt: row.expires_at,
-          quotaBytes: row.quota_bytes,
-        });
-        // A second statement of one key about one invite would be an equivocation.
-        const signed = await this.statements.listConflicting(tx, [conflictKey(statement.body) ?? []].flat());
-        if (signed.length === 0) await this.intake.take(tx, { statement, origin: 'self' });
-      }
-    });
+    // The longest-serving guardian stands in for issuers who have left.
+    const everyone = membership.chain.flatMap(({ config }) => config.guardians.map(({ index }): number => index));
+    const departed = self === Math.min(...indexes) ? everyone.filter((index) => !indexes.includes(index)) : [];
+    const open = await this.invites.listOpen(this.db, [self, ...departed], this.clock.now(), MAX_HANDED_OVER);
+    for (let at = 0; at < open.length; at += BATCH)
+      await this.db.write((tx) => this.#signAgain(tx, open.slice(at, at + BATCH)));
     this.#doneWith = signingKey;
+  }
+
+  async #signAgain(tx: Tx, rows: readonly Row<'invites'>[]): Promise<void> {
+    // A revocation or a use may have arrived since the rows were listed.
+    const current = await this.invites.findEach(
+      tx,
+      rows.map((row) => row.invite_id),
+    );
+    for (const row of rows) {
+      const invite = current.find(({ inviteId }) => inviteId === row.invite_id);
+      if (invite?.revokedAt !== null || invite.used >= invite.uses) continue;
+      const statement = await this.federation.sign('invite', {
+        inviteId: inviteIdField.parse(row.invite_id),
+        tokenKey: signingKeyField.parse(row.token_key),
+        uses: invite.uses - invite.used,
+        expiresAt: row.expires_at,
+        quotaBytes: row.quota_bytes,
+        ...(row.identity_digest !== null && { identityDigest: row.identity_digest }),
+      });
+      // A second statement of one key about one invite would be an equivocation.
+      const signed = await this.statements.listConflicting(tx, [conflictKey(statement.body) ?? []].flat());
+      if (signed.length === 0) await this.intake.take(tx, { statement, origin: 'self' });
+    }
   }
 }

@@ -11,8 +11,8 @@ import {
 import { InvitesRepository } from './invites.repository.js';
 import { inviteProblem } from './invite-problems.js';
 
-/** Limit on one guardian's invites, and on its revocations: far above normal use, and few enough to read them all. */
-const PER_MONTH: readonly StatementBound[] = [{ per: 'signer', max: 1000, withinSeconds: 30 * 24 * 3600 }];
+/** Limit on one guardian's invites, and on its revocations: enough for a slip for each of its members. */
+const PER_MONTH: readonly StatementBound[] = [{ per: 'signer', max: 3000, withinSeconds: 30 * 24 * 3600 }];
 
 /** Accepts any guardian's invites. They are urgent, because the recipient presents one to all nodes at once. */
 @Injectable()
@@ -28,9 +28,9 @@ export class InviteHandler implements StatementHandler<'invite'> {
   }
 
   async apply(tx: Tx, { body, by }: GuardianStatement<'invite'>): Promise<void> {
-    const { inviteId, tokenKey, uses, quotaBytes, expiresAt, issuedAt } = body;
+    const { inviteId, tokenKey, uses, quotaBytes, expiresAt, issuedAt, identityDigest = null } = body;
     const row = { inviteId, uses, quotaBytes, expiresAt, used: 0, createdAt: issuedAt, revokedAt: null, label: null };
-    await this.invites.insert(tx, { ...row, issuerIndex: by.index }, tokenKey);
+    await this.invites.insert(tx, { ...row, identityDigest, issuerIndex: by.index }, tokenKey);
   }
 }
 

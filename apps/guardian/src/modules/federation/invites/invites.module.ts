@@ -17,6 +17,6 @@ import { InvitesService } from './invites.service.js';
     InvitesRepository,
     InvitesService,
   ],
-  exports: [FirstCopiesService, InvitesRepository],
+  exports: [FirstCopiesService, InvitesRepository, InvitesService],
 })
 export class InvitesModule {}

@@ -15,6 +15,8 @@ export interface InviteRow {
   readonly expiresAt: number;
   readonly revokedAt: number | null;
   readonly label: string | null;
+  /** Set for a slip, which admits only the person whom it names. */
+  readonly identityDigest: string | null;
 }
 
 const inviteOf = (row: Row<'invites'>): InviteRow => ({
@@ -27,6 +29,7 @@ const inviteOf = (row: Row<'invites'>): InviteRow => ({
   expiresAt: row.expires_at,
   revokedAt: row.revoked_at,
   label: row.label,
+  identityDigest: row.identity_digest,
 });
 
 const selectByToken = precompile((tokenKey: string) => selectRows('invites').where('token_key', '=', tokenKey));
@@ -56,6 +59,7 @@ export class InvitesRepository {
       expires_at: row.expiresAt,
       revoked_at: row.revokedAt,
       label: row.label,
+      identity_digest: row.identityDigest,
     });
     await tx.run(query);
   }
@@ -80,12 +84,19 @@ export class InvitesRepository {
     return row === null ? null : inviteOf(row);
   }
 
-  /** The invites that still admit an owner, newest first. */
-  listOpen(reader: Reads, now: number, limit: number): Promise<Row<'invites'>[]> {
+  /** The known ones among a few hundred invites. */
+  async findEach(reader: Reads, inviteIds: readonly string[]): Promise<InviteRow[]> {
+    return (await reader.all(selectRows('invites').where('invite_id', 'in', inviteIds))).map(inviteOf);
+  }
+
+  /** Some guardians' invites that still admit an owner, newest first. Slips come last, because each serves only one person. */
+  listOpen(reader: Reads, issuers: readonly number[], now: number, limit: number): Promise<Row<'invites'>[]> {
     const open = selectRows('invites')
+      .where('issuer_index', 'in', issuers)
       .where('revoked_at', 'is', null)
       .where('expires_at', '>', now)
-      .whereRef('used', '<', 'uses');
+      .whereRef('used', '<', 'uses')
+      .orderBy((eb) => eb.case().when('identity_digest', 'is', null).then(eb.lit(0)).else(eb.lit(1)).end());
     return reader.all(open.orderBy('created_at', 'desc').limit(limit));
   }
 
@@ -94,14 +105,18 @@ export class InvitesRepository {
     return (await tx.run(countUse(inviteId))) === 1;
   }
 
-  /** A page of invites, newest first. */
+  /** A page of the invites that admit anyone, newest first. */
   async list({ limit, before, beforeId }: InvitesQuery): Promise<InviteRow[]> {
     const older =
       before === undefined
         ? {}
         : { OR: [{ createdAt: { lt: before } }, { createdAt: before, inviteId: { gt: beforeId ?? '' } }] };
     const rows = await this.db.read('invites', ({ invite }) =>
-      invite.findMany({ where: older, orderBy: [{ createdAt: 'desc' }, { inviteId: 'asc' }], take: limit }),
+      invite.findMany({
+        where: { ...older, identityDigest: null },
+        orderBy: [{ createdAt: 'desc' }, { inviteId: 'asc' }],
+        take: limit,
+      }),
     );
     return rows.map(inviteOf);
   }

@@ -47,11 +47,7 @@ export class InvitesService {
    * @throws ProblemError HOME_MISSING; INVITE_QUOTA_SMALL if the quota is below the maximum size of one backup.
    */
   async create(operator: OperatorCaller, request: NewInvite): Promise<CreatedInvite> {
-    const membership = await this.federation.current();
-    await this.winding.requireEnrolmentOpen(() => Promise.resolve(false));
-    const home = await this.homes.find();
-    if (home === null)
-      throw inviteProblem('HOME_MISSING', "the guardians must name the app's home before they invite anyone");
+    const { membership, home } = await this.requireOpen();
     const minimum = membership.policies.payloadBytes;
     if (request.quotaBytes < minimum) {
       const detail = `quota must be at least ${minimum} bytes, the maximum size of one backup`;
@@ -61,14 +57,24 @@ export class InvitesService {
     const inviteId = inviteIdField.parse(encodeBase64url(this.rng.bytes(16)));
     const { uses, quotaBytes, label } = request;
     const expiresAt = this.clock.now() + request.expiresInSeconds * 1000;
-    const code = await this.#encode(membership, token, expiresAt);
+    const code = encodeFitting(await this.contentOf(membership, token, expiresAt));
     const tokenKey = publicKeyText(inviteKeyOf(token));
     const statement = await this.federation.sign('invite', { inviteId, tokenKey, uses, expiresAt, quotaBytes });
     await this.statements.publish(statement, undefined, async (tx) => {
       if (label !== undefined) await this.invites.setLabel(tx, inviteId, label);
       await this.audit.record(tx, operator, 'invite.create', inviteId);
     });
-    return { ...(await this.#get(inviteId)), code, link: inviteLink(home.url, code) ?? code };
+    return { ...(await this.#get(inviteId)), code, link: inviteLink(home, code) ?? code };
+  }
+
+  /** @throws ProblemError FEDERATION_WINDING_DOWN, HOME_MISSING. */
+  async requireOpen(): Promise<{ readonly membership: Membership; readonly home: string }> {
+    const membership = await this.federation.current();
+    await this.winding.requireEnrolmentOpen(() => Promise.resolve(false));
+    const home = await this.homes.find();
+    if (home === null)
+      throw inviteProblem('HOME_MISSING', "the guardians must name the app's home before they invite anyone");
+    return { membership, home: home.url };
   }
 
   /** @returns Why {@link create} would fail whatever it is asked; null if it would not. */
@@ -81,10 +87,10 @@ export class InvitesService {
     return (await this.homes.find()) === null ? 'no-home' : null;
   }
 
-  /** @returns A page of invites, newest first. */
+  /** @returns A page of invites, newest first. Slips are in their issuer's member list instead. */
   async list(query: InvitesQuery): Promise<InviteView[]> {
     const now = this.clock.now();
-    return (await this.invites.list(query)).map((row) => ({ ...row, status: statusOf(row, now) }));
+    return (await this.invites.list(query)).map((row) => viewOf(row, now));
   }
 
   /**
@@ -105,15 +111,17 @@ export class InvitesService {
   async #get(inviteId: string): Promise<InviteView> {
     const row = await this.invites.find(inviteId);
     if (row === null) throw inviteProblem('INVITE_NOT_FOUND', 'no invite with this id');
-    return { ...row, status: statusOf(row, this.clock.now()) };
+    return viewOf(row, this.clock.now());
   }
 
-  async #encode(membership: Membership, token: Uint8Array, expiresAt: number): Promise<string> {
+  /** What the code of an invite says today. */
+  async contentOf(membership: Membership, token: Uint8Array, expiresAt: number): Promise<Invite> {
     const { current: config, name } = membership;
     const known = await this.announcements.listCurrent(membership);
     const urls = [...new Set(known.flatMap((announcement) => announcement.body.urls.slice(0, 1)))];
     const isNameShort = new TextEncoder().encode(name).length <= INVITE_LIMITS.nameBytes;
-    const invite = {
+    return {
+      guardianUrls: urls,
       federationId: decodeBase64url(config.federationId),
       epoch: config.epoch,
       configHash: decodeBase64url(config.id),
@@ -121,12 +129,11 @@ export class InvitesService {
       expiresAt: Math.floor(expiresAt / 1000),
       ...(isNameShort ? { federationName: name } : {}),
     };
-    return encodeFitting(invite, urls);
   }
 }
 
 /** Drops URLs until the invite fits. A client needs only one guardian that responds. */
-function encodeFitting(invite: Omit<Invite, 'guardianUrls'>, urls: readonly string[]): string {
+function encodeFitting(invite: Invite, urls = invite.guardianUrls): string {
   try {
     return encodeInvite({ ...invite, guardianUrls: urls });
   } catch (error) {
@@ -135,7 +142,14 @@ function encodeFitting(invite: Omit<Invite, 'guardianUrls'>, urls: readonly stri
   }
 }
 
-function statusOf({ uses, used, expiresAt, revokedAt }: InviteRow, now: number): InviteView['status'] {
+function viewOf({ identityDigest, ...row }: InviteRow, now: number): InviteView {
+  return { ...row, status: statusOf(row, now) };
+}
+
+export function statusOf(
+  { uses, used, expiresAt, revokedAt }: Omit<InviteRow, 'identityDigest'>,
+  now: number,
+): InviteView['status'] {
   if (revokedAt !== null) return 'revoked';
   if (expiresAt <= now) return 'expired';
   return used >= uses ? 'used-up' : 'open';
