@@ -33,7 +33,7 @@ const UNKNOWN_DAY = '-01-01';
  */
 export function findLikeness(claimed: CanonicalIdentity, enrolled: CanonicalIdentity): Likeness | null {
   const [a, b] = [partsOf(claimed), partsOf(enrolled)];
-  const shared = a.sounds.intersection(b.sounds).size;
+  const shared = [...a.sounds].filter((sound) => b.sounds.has(sound)).length;
   const [shorter, longer] = [Math.min(a.sounds.size, b.sounds.size), Math.max(a.sounds.size, b.sounds.size)];
   const isSameName = shared === longer || (shared === shorter && shared >= 2);
   const isSameDate = a.date === b.date;

@@ -1,7 +1,16 @@
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { cryptoReady, encodeBase64url } from '@wardkeep/crypto/internal';
+import { parseLookupId } from '../encryption/identity/lookup-id.js';
 import type { FederationId } from '../statements/fields.js';
-import { inviteKeyOf, inviteUse, signInviteUse, verifyInviteUse } from './invite-use.js';
+import {
+  inviteKeyOf,
+  inviteUse,
+  isSlipFor,
+  signInviteUse,
+  slipDigestOf,
+  slipSaltOf,
+  verifyInviteUse,
+} from './invite-use.js';
 
 const filled = (fill: number, length = 32): string => encodeBase64url(new Uint8Array(length).fill(fill));
 const TOKEN = new Uint8Array(16).fill(7);
@@ -38,5 +47,28 @@ describe('when an enrolment token is used', () => {
     ]) {
       expect(attempt).toThrow(expect.objectContaining({ code: 'SIGNATURE_INVALID' }));
     }
+  });
+});
+
+describe('when a slip is presented', () => {
+  const [HERS, HIS] = [parseLookupId(new Uint8Array(32).fill(3)), parseLookupId(new Uint8Array(32).fill(4))];
+  const nonceFor = (id: typeof HERS, token = TOKEN) =>
+    signInviteUse(token, FEDERATION, OWNER, slipSaltOf(id)).slipNonce;
+  beforeAll(cryptoReady);
+
+  it('admits only its own name, and only with its token', () => {
+    const digest = slipDigestOf(TOKEN, HERS);
+    expect(isSlipFor(digest, HERS, nonceFor(HERS))).toBe(true);
+    for (const nonce of [nonceFor(HERS), nonceFor(HIS)]) expect(isSlipFor(digest, HIS, nonce)).toBe(false);
+    for (const nonce of [nonceFor(HERS, new Uint8Array(16)), undefined])
+      expect(isSlipFor(digest, HERS, nonce)).toBe(false);
+  });
+
+  it("gives guardians no test of her name if it comes with another person's backup", () => {
+    expect(isSlipFor(slipDigestOf(TOKEN, HERS), HERS, nonceFor(HIS))).toBe(false);
+  });
+
+  it('matches the frozen vector, because slips lie in drawers', () => {
+    expect(slipDigestOf(TOKEN, HERS)).toBe('A_L3GrglTlcMsgqRterEgdS4_Al-H90MMegLLOJHAIY');
   });
 });

@@ -1,0 +1,274 @@
+// @tier ci
+import { afterEach, beforeEach, expect, it } from '@jest/globals';
+import { decodeBase64url, encodeBase64url } from '@wardkeep/crypto/internal';
+import { MEMBER_LIST, type TypedMember } from '@wardkeep/operator';
+import {
+  type BackupToSeal,
+  EMPTY_PLAN,
+  inviteKeyOf,
+  lookupId,
+  normalizeIdentity,
+  parsePaperCode,
+  signInviteUse,
+  slipSaltOf,
+} from '@wardkeep/protocol/internal';
+import type { Database } from '../../platform/database/index.js';
+import type { OperatorCaller } from '../../platform/http/index.js';
+import { codeOf } from '../../testing/claimants.fixture.js';
+import { describeOnBothEngines } from '../../testing/databases.js';
+import { FakeClock } from '../../testing/fake-clock.js';
+import { heldPayload } from '../../testing/held-payload.js';
+import { foundNode, startNodeUnderTest } from '../../testing/node-under-test.js';
+import { findRow, insertRow, updateRows } from '../../testing/tables.js';
+import { CommitService } from '../backups/enrolment/commit.service.js';
+import { NoOwnerChannelsModule } from '../backups/enrolment/enrolment-node.fixture.js';
+import {
+  backupIdOf,
+  commitOf,
+  EPOCHS,
+  NOW,
+  originOf,
+  othersOf,
+  ownerStatement,
+  sealFor,
+  stageOf,
+} from '../backups/enrolment/enrolment.fixture.js';
+import { StagingService } from '../backups/enrolment/staging.service.js';
+import { AppHomeService } from '../federation/app-home/app-home.service.js';
+import { VersionFloorService, floorProblem } from '../peers/version-floor.service.js';
+import { StatementService } from '../statements/statement.service.js';
+import { MemberListModule } from './member-list.module.js';
+import { MemberListService } from './member-list.service.js';
+import { SlipService } from './slip.service.js';
+
+const DAY = 86_400_000;
+const OPERATOR: OperatorCaller = { kind: 'operator', name: 'console', role: 'admin', via: 'console' };
+const GRACE = { surname: 'Achieng', givenNames: 'Grace', dateOfBirth: '1970-01-01' };
+const MARRIED = { ...GRACE, surname: 'Otieno' };
+const PETER = { surname: 'Kamau', givenNames: 'Peter', dateOfBirth: '1965-06-12' };
+const [NUMBER, OTHER_NUMBER] = ['+254712345678', '+254722000111'];
+
+const numbered = (count: number, from = 0): TypedMember[] =>
+  Array.from({ length: count }, (_, at) => ({
+    ...PETER,
+    dateOfBirth: new Date((from + at) * DAY).toISOString().slice(0, 10),
+  }));
+
+describeOnBothEngines('when a guardian lists her members', (databases) => {
+  const federation = EPOCHS[0]![1]({ openEnrolment: false });
+  let db: Database;
+  let clock: FakeClock;
+  let node: Awaited<ReturnType<typeof startNodeUnderTest>>;
+  let members: MemberListService;
+
+  beforeEach(async () => {
+    db = await databases.open();
+    clock = new FakeClock(NOW);
+    await foundNode(db, federation);
+    node = await startNodeUnderTest(db, clock, { imports: [MemberListModule, NoOwnerChannelsModule] });
+    node.get(AppHomeService).find = async () => ({ url: 'https://app.example' }) as never;
+    members = node.get(MemberListService);
+  });
+  afterEach(() => node.stop());
+
+  async function add(person: TypedMember): Promise<string> {
+    const [row] = await members.add(OPERATOR, [person]);
+    if (row === undefined || row.outcome === 'refused') throw new Error(JSON.stringify(row));
+    return row.memberId;
+  }
+  const slipOf = (memberId: string, isLost = false) => node.get(SlipService).get(OPERATOR, memberId, { isLost });
+  const tokenOf = async (memberId: string, isLost = false) =>
+    parsePaperCode((await slipOf(memberId, isLost)).link).invite.enrolmentToken!;
+  const viewOf = async (memberId: string) => (await members.list()).find((each) => each.memberId === memberId)!;
+
+  async function openInvite(): Promise<Uint8Array> {
+    const token = new Uint8Array(16).fill(7);
+    const ids = { invite_id: 'A'.repeat(22), token_key: encodeBase64url(inviteKeyOf(token).publicKey) };
+    const row = { ...ids, issuer_index: 2, uses: 9, quota_bytes: 500_000, created_at: NOW, expires_at: NOW + DAY };
+    await db.write((tx) => insertRow(tx, 'invites', row));
+    return token;
+  }
+
+  const idOf = (person: TypedMember) =>
+    lookupId(normalizeIdentity(person, NOW).canonical, decodeBase64url(federation.config.federationId));
+
+  /** @returns `ok` or the refusal's code. */
+  const enrol = (
+    key: string,
+    person: TypedMember,
+    token: Uint8Array | null,
+    { isCommitted = true, ...changes }: Partial<BackupToSeal> & { isCommitted?: boolean } = {},
+  ) =>
+    codeOf(async () => {
+      const id = await idOf(person);
+      const sealed = await sealFor(federation, key, { lookupId: id, ...changes });
+      const { payload, ...head } = stageOf(sealed);
+      const { federationId, header } = sealed.manifest.body;
+      const invite = token && { invite: signInviteUse(token, federationId, header.ownerKey, slipSaltOf(id)) };
+      const own = await node.get(StagingService).stage({ ...head, ...invite }, heldPayload(payload));
+      const commit = commitOf(federation, key, sealed, { own, others: othersOf(federation) });
+      if (isCommitted) await node.get(CommitService).commit({ commit, absentParcels: [] });
+    });
+
+  it('adds each good row once, and names the cause of each bad one', async () => {
+    const rows = [
+      { ...GRACE, phone: '+254 712 345678' },
+      { ...PETER, dateOfBirth: '1965-02-30' },
+      { ...PETER, phone: '0712' },
+      { ...PETER, surname: '', givenNames: ' ' },
+      { ...PETER, surname: 'K'.repeat(300) },
+      PETER,
+      { ...GRACE, surname: 'GRACE', givenNames: 'achieng' },
+    ];
+    const outcomes = async () =>
+      (await members.add(OPERATOR, rows)).map((row) => ('code' in row ? row.code : row.outcome));
+    const refusals = ['IDENTITY_DATE_INVALID', 'PHONE_INVALID', 'IDENTITY_MALFORMED', 'IDENTITY_MALFORMED'];
+    expect(await outcomes()).toEqual(['added', ...refusals, 'added', 'known']);
+    expect(await outcomes()).toEqual(['known', ...refusals, 'known', 'known']);
+    expect(await members.list()).toMatchObject([
+      { identity: GRACE, phone: NUMBER, slip: null, isProtected: false },
+      { identity: PETER, phone: null },
+    ]);
+  });
+
+  it('gives a member her first number, and keeps a namesake with another number apart', async () => {
+    const grace = await add(GRACE);
+    expect(await add({ ...GRACE, phone: NUMBER })).toBe(grace);
+    const namesake = await add({ ...GRACE, phone: OTHER_NUMBER });
+    expect(await add({ ...GRACE, phone: OTHER_NUMBER })).toBe(namesake);
+    await enrol('grace', GRACE, await tokenOf(grace));
+    expect(await members.list()).toMatchObject([
+      { phone: NUMBER, isProtected: true },
+      { phone: OTHER_NUMBER, isProtected: false },
+    ]);
+  });
+
+  it('lists a full list in order, and refuses only the rows beyond it', async () => {
+    const { most, rowsPerRequest } = MEMBER_LIST;
+    for (let from = 0; from < most; from += rowsPerRequest) await members.add(OPERATOR, numbered(rowsPerRequest, from));
+    expect(await members.add(OPERATOR, numbered(2, most - 1))).toMatchObject([
+      { outcome: 'known' },
+      { code: 'MEMBER_LIST_FULL' },
+    ]);
+    expect((await members.list()).map(({ identity }) => identity)).toEqual(numbered(most));
+  });
+
+  it('makes one slip for repeated requests, which fills in her name and number and lasts a year', async () => {
+    const grace = await add({ ...GRACE, phone: NUMBER });
+    const [slip, again] = await Promise.all([slipOf(grace), slipOf(grace)]);
+    expect(again).toEqual(slip);
+    expect(slip.link).toBe(`https://app.example/#${slip.code}`);
+    expect(parsePaperCode(slip.code)).toMatchObject({ kind: 'slip', owner: GRACE, phone: NUMBER });
+    expect((await viewOf(grace)).slip).toEqual({ status: 'open', expiresAt: NOW + 366 * DAY });
+    clock.time += 350 * DAY;
+    expect((await slipOf(grace)).expiresAt).toBe(clock.time + 366 * DAY);
+  });
+
+  it('signs no slip while guardians are below the version floor', async () => {
+    node.get(VersionFloorService).ensure = () => Promise.reject(floorProblem('GUARDIAN_OUTDATED'));
+    expect(await codeOf(async () => slipOf(await add(GRACE)))).toBe('GUARDIAN_OUTDATED');
+    expect(await findRow(db, 'invites', {})).toBeNull();
+  });
+
+  it('refuses a neighbour her name, at first, by renaming and in a further backup, and keeps his slip', async () => {
+    const token = await tokenOf(await add(PETER));
+    expect(await enrol('peter', GRACE, token)).toBe('INVITE_OTHER_NAME');
+    expect(await enrol('peter', PETER, token)).toBe('ok');
+    const further = { origin: originOf('peter', 'second') };
+    for (const presented of [token, null])
+      for (const changes of [{ backupVersion: 2 }, further])
+        expect(await enrol('peter', GRACE, presented, changes)).toBe('INVITE_OTHER_NAME');
+    expect(await enrol('peter', PETER, null, { backupVersion: 2 })).toBe('ok');
+    expect(await enrol('peter', PETER, token, further)).toBe('ok');
+    expect(await enrol('thief', PETER, token)).toBe('INVITE_USED_UP');
+  });
+
+  it('serves two people on one phone, each with her own quota', async () => {
+    const [grace, peter] = [await add(GRACE), await add(PETER)];
+    await enrol('phone', GRACE, await tokenOf(grace));
+    const { quota_bytes: quota } = (await findRow(db, 'owners', {}))!;
+    await db.write((tx) => updateRows(tx, 'owners', { used_bytes: quota - 1 }, {}));
+    const his = await tokenOf(peter);
+    expect(await enrol('phone', GRACE, his, { backupVersion: 2 })).toBe('QUOTA_EXCEEDED');
+    expect(await enrol('phone', PETER, his, { origin: originOf('phone', 'his') })).toBe('ok');
+    expect(await enrol('phone', GRACE, his, { backupVersion: 2 })).toBe('ok');
+    expect((await findRow(db, 'owners', {}))!.quota_bytes).toBe(2 * quota);
+    const isProtected = { isProtected: true, slip: { status: 'used' } };
+    expect(await members.list()).toMatchObject([isProtected, isProtected]);
+  });
+
+  it('leaves a key free that an open invite has admitted, before or after a slip', async () => {
+    const [grace, open] = [await add(GRACE), await openInvite()];
+    await enrol('wallet', GRACE, open);
+    expect((await viewOf(grace)).isProtected).toBe(false);
+    const slip = await tokenOf(grace);
+    expect(await enrol('wallet', GRACE, slip, { backupVersion: 2 })).toBe('ok');
+    expect((await viewOf(grace)).isProtected).toBe(true);
+    expect(await enrol('wallet', MARRIED, slip, { backupVersion: 3 })).toBe('ok');
+
+    await enrol('peter', PETER, await tokenOf(await add(PETER)));
+    expect(await enrol('peter', GRACE, open, { backupVersion: 2 })).toBe('ok');
+    expect(await enrol('peter', MARRIED, null, { backupVersion: 3 })).toBe('ok');
+    expect((await members.list()).map(({ isProtected }) => isProtected)).toEqual([false, false]);
+  });
+
+  it('replaces a lost slip, which then admits nobody', async () => {
+    const grace = await add(GRACE);
+    const [lost, fresh] = [await tokenOf(grace), await tokenOf(grace, true)];
+    expect([await enrol('finder', GRACE, lost), await enrol('grace', GRACE, fresh)]).toEqual(['INVITE_REVOKED', 'ok']);
+  });
+
+  it('admits a new name once the guardian has confirmed it', async () => {
+    const grace = await add(GRACE);
+    await enrol('grace', GRACE, await tokenOf(grace));
+    const unused = await tokenOf(grace);
+    const changed = await members.change(OPERATOR, grace, MARRIED);
+    expect(changed).toMatchObject({ identity: MARRIED, slip: null, isProtected: true, formerIdentity: GRACE });
+    expect(await enrol('finder', GRACE, unused)).toBe('INVITE_REVOKED');
+    expect(await members.listSimilar(MARRIED)).toEqual([{ memberId: grace, identity: GRACE, differs: ['name'] }]);
+    expect(await enrol('grace', MARRIED, await tokenOf(grace), { backupVersion: 2 })).toBe('ok');
+    expect(await viewOf(grace)).toMatchObject({ isProtected: true });
+    expect(await viewOf(grace)).not.toHaveProperty('formerIdentity');
+    expect(await members.listSimilar(MARRIED)).toEqual([]);
+  });
+
+  it('calls her protected from the commit until the deletion, and warned only with a real number', async () => {
+    const grace = await add({ ...GRACE, phone: NUMBER });
+    const token = await tokenOf(grace);
+    const save = (number: number, contact: string, isCommitted = true) => {
+      const plan = { ...EMPTY_PLAN, owner: { contact, mail: 'grace@example.org', language: 'en' } };
+      return enrol('grace', GRACE, token, { backupVersion: number, policy: { number, paths: {}, plan }, isCommitted });
+    };
+    await save(1, 'ask at house 12', false);
+    expect(await viewOf(grace)).toMatchObject({ slip: { status: 'used' }, isProtected: false });
+    await save(1, 'ask at house 12');
+    expect(await viewOf(grace)).toMatchObject({ isProtected: true, hasHeir: false, canBeWarned: false });
+    await save(2, NUMBER);
+    expect(await viewOf(grace)).toMatchObject({ isProtected: true, canBeWarned: true });
+    const deletion = ownerStatement(federation, 'grace', 'deletion', {
+      backupId: backupIdOf('grace'),
+      nonce: 'A'.repeat(43),
+    });
+    await node.get(StatementService).accept({ text: deletion }, 'client');
+    expect(await viewOf(grace)).toMatchObject({ isProtected: false, canBeWarned: false });
+  });
+
+  it('erases a member and revokes her open slip, but keeps her backup hers', async () => {
+    const grace = await add(GRACE);
+    await enrol('grace', GRACE, await tokenOf(grace));
+    const unused = await tokenOf(grace);
+    await members.erase(OPERATOR, grace);
+    expect(await findRow(db, 'members', {})).toBeNull();
+    expect(await codeOf(() => slipOf(grace))).toBe('MEMBER_NOT_FOUND');
+    expect(await enrol('finder', GRACE, unused)).toBe('INVITE_REVOKED');
+    expect(await enrol('grace', GRACE, null, { backupVersion: 2 })).toBe('ok');
+  });
+
+  it('lists the others if one row is damaged', async () => {
+    const grace = await add(GRACE);
+    await add(PETER);
+    await db.write((tx) => updateRows(tx, 'members', { sealed: new Uint8Array(90) }, { member_id: grace }));
+    expect(await members.list()).toMatchObject([{ identity: PETER }]);
+    expect(await add(GRACE)).not.toBe(grace);
+  });
+});
