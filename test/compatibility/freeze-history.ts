@@ -9,6 +9,7 @@ import { waitFor } from '../e2e/harness/wait.js';
 import { leaveAnswers } from './freeze-answers.js';
 import { leaveByName } from './freeze-by-name.js';
 import { interruptDevices } from './freeze-devices.js';
+import { listMembers } from './freeze-members.js';
 import { PortalUser } from './freeze-portal.js';
 import { leaveRecords } from './freeze-records.js';
 import { type Stage, stateOf } from './freeze-stage.js';
@@ -54,6 +55,7 @@ export async function makeHistory(stage: Stage): Promise<Omit<ReleaseSet, 'froze
   await enrolAndRenew(stage, invite);
   await enrolWill(stage, invite);
   await protectWallets(stage, invite);
+  const members = await listMembers(stage);
   const owner = await PortalUser.open(browser, stage.home);
   const { kit, sheets } = await owner.enrol(invite, PORTAL, KIT_NOTE);
   save('kit.html', kit);
@@ -87,6 +89,7 @@ export async function makeHistory(stage: Stage): Promise<Omit<ReleaseSet, 'froze
     renewed: { ...RENEWED, claimId: String(claim.claimId), guessesLeft },
     will: WILL,
     wallets: WALLETS,
+    members,
     theft,
     devices,
     records,

@@ -86,6 +86,14 @@ export interface FrozenWallets {
   readonly restoring: FrozenWallet;
 }
 
+/** Guardian 1's member list, from before the reshare. */
+export interface FrozenMembers {
+  /** Enrolled from her slip in `cli/member`. */
+  readonly enrolled: FrozenOwner & { readonly phone: string };
+  /** She has not used this slip. */
+  readonly invited: FrozenOwner & { readonly slip: string };
+}
+
 /** Enrolled in `cli/stolen`, which vetoed the claim of `cli/robbed`. Guardian 1 paused that claim, and wrote the note. */
 export interface FrozenTheft extends FrozenOwner {
   readonly claimId: string;
@@ -213,6 +221,7 @@ export interface ReleaseSet {
   readonly wallets?: FrozenWallets;
   /** The number of versions in the share file of the guardian on PostgreSQL. */
   readonly versions?: number;
+  readonly members?: FrozenMembers;
   readonly theft?: FrozenTheft;
   readonly devices?: Readonly<Record<DeviceName, FrozenDevice>>;
   readonly records?: FrozenRecords;

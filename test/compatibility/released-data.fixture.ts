@@ -12,6 +12,7 @@ import { caseOn } from '../e2e/support/claims/people.js';
 import { FrozenFederation } from './frozen-federation.js';
 import { adminUrlOf, readSecrets } from './programs.js';
 import { readSet, type Release, RESCUED_GUARDIAN } from './release-set.js';
+import { testMembers } from './released-members.fixture.js';
 
 /** The lines to type of each sheet of a split kit. */
 const sheetsIn = (html: string): string[] =>
@@ -81,6 +82,9 @@ function defineTests(release: Release): void {
         damaged: 0,
       });
     });
+
+  const { members } = readSet(release);
+  if (members !== undefined) testMembers(members, () => frozen);
 
   it('enrols a new owner with the invite', async () => {
     const { cli, set } = frozen;

@@ -9,12 +9,13 @@ import {
 } from '@wardkeep/client/internal';
 import { fileStore } from '@wardkeep/client/node';
 import { cryptoReady, decodeBase64url, SecretBytes, utf8 } from '@wardkeep/crypto/internal';
-import { lookupId, normalizeIdentity } from '@wardkeep/protocol/internal';
+import { lookupId, normalizeIdentity, parseInvite } from '@wardkeep/protocol/internal';
 import { readFile } from 'node:fs/promises';
 import { join as joinPath } from 'node:path';
 import { stealFiles } from '../../faults/thief.js';
 import type { Place, Secret } from '../../faults/secret-scan.js';
-import { approve, replicatedInvite, untilKnown, untilReleasable } from '../support/claims/index.js';
+import { approve, untilKnown, untilReleasable } from '../support/claims/index.js';
+import { addMember, slipFrom } from '../support/claims/slips.js';
 import { RunningFederation } from '../harness/index.js';
 
 export const identity = {
@@ -26,6 +27,9 @@ export const memorable = 'fourteen quizzical pelicans at Wädenswil';
 export const seed = 'zebra quantum oyster vivid jaguar wizard fabric ketchup yonder umbrella glimpse noodle';
 const wrong = 'thirteen sarcastic pelicans at Wollishofen';
 const contact = 'telephone extension oranjezwart 4711';
+const phoneNumber = '+254733918276';
+/** On a member list, with a slip that she never uses. */
+const invited = { surname: 'Nyaboke', givenNames: 'Wilfrida', dateOfBirth: '1958-04-19' };
 const passwords = ['Kupferstichkabinett-17', 'Blumenkohlauflauf-29', 'Nebelhornorchester-31'];
 export const wrongPassword = 'Wellblechpalast-43';
 
@@ -55,7 +59,8 @@ export async function runLifecycle(): Promise<Lifecycle> {
   });
   const traffic = recordTraffic(federation);
   const tokens = await Promise.all(passwords.map((password, at) => logIn(federation, at + 1, password)));
-  const { code } = await replicatedInvite(federation, { uses: 2 });
+  const code = await slipFrom(federation.nodes, await addMember(federation.at(1), { ...identity, phone: phoneNumber }));
+  const unused = await slipFrom(federation.nodes, await addMember(federation.at(1), invited));
   const phone = await deviceIn(federation, 'phone');
   await join(phone, code);
   const [joined] = (await readState(phone)).federations;
@@ -98,6 +103,8 @@ export async function runLifecycle(): Promise<Lifecycle> {
     ...[...passwords, wrongPassword].map((value) => ({ name: 'password', value })),
     ...tokens.map((token) => ({ name: 'login token', value: token })),
     ...tokens.map((token) => ({ name: 'login token', value: decodeBase64url(token) })),
+    ...[invited.surname, invited.givenNames, phoneNumber.slice(4)].map((value) => ({ name: 'member', value })),
+    { name: 'unused slip', value: parseInvite(unused).enrolmentToken! },
     { name: 'invite token', value: inviteToken },
     { name: 'invite code', value: code.slice(-60) },
     { name: 'lookup id', value: await lookupId(canonical, decodeBase64url(federationId)) },

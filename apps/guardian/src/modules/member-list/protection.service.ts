@@ -26,6 +26,8 @@ interface Reach {
   readonly hasAddress: boolean;
 }
 
+const NO_REACH: Reach = { hasNumber: false, hasAddress: false };
+
 /** Finds what members' slips have led to. A stranger's backup under a member's name came by another invite, so it never counts. */
 @Injectable()
 export class ProtectionService {
@@ -55,7 +57,8 @@ export class ProtectionService {
     const paths = findHeader(row)?.paths ?? {};
     const policy = findBody(row.policy);
     const heirs = policy?.type === 'policy' && paths.inheritance !== undefined ? policy.paths.inheritance : undefined;
-    const { hasNumber, hasAddress } = await this.#reachOf(row.policy_id);
+    const { hasNumber, hasAddress } =
+      policy?.type === 'policy' && policy.plan === null ? NO_REACH : await this.#reachOf(row.policy_id);
     return {
       // A will has no recovery path, and gives her nothing back.
       isProtected: paths.recovery !== undefined,
@@ -74,7 +77,7 @@ export class ProtectionService {
     await setImmediate();
     const plan = await this.plans.find(policyId);
     // Not remembered: the plan's key may still arrive.
-    if (plan === null) return { hasNumber: false, hasAddress: false };
+    if (plan === null) return NO_REACH;
     const reach = { hasNumber: findPhoneNumbers(plan.owner.contact).length > 0, hasAddress: plan.owner.mail !== null };
     this.#reaches.set(policyId, reach);
     return reach;
