@@ -84,14 +84,15 @@ describe('when members enrol from slips', () => {
   it('needs no slip after a recovery, except for a new name', async () => {
     const claim = await claimAs(federation, GRACE, { approvedBy: [1, 2, 3] });
     await untilReleasable(claim);
-    const { backupId } = await recover(claim.device, { memorable });
+    await recover(claim.device, { memorable });
     hers = claim.device;
+    const { backupId } = (await readState(hers)).backups[0]!;
     await enrol(hers, request(GRACE));
     expect(await failureOf(commitRenewal(hers, { ...request(MARRIED), backupId }))).toBe(REFUSED);
     await renameMember(inviter, grace, MARRIED);
     expect((await membersOf(inviter))[0]).toMatchObject({ isProtected: true, formerIdentity: GRACE });
     await join(hers, await slipFrom(present, grace));
-    await resumeEnrolment(hers, { backupId });
+    await resumeEnrolment(hers, backupId);
     expect((await membersOf(inviter))[0]).not.toHaveProperty('formerIdentity');
     expect((await readState(hers)).backups.filter((each) => 'slipSalt' in each)).toEqual([]);
   });
