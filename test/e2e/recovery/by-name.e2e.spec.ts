@@ -73,7 +73,10 @@ const tasksOf = async (device: ClientContext) =>
 
 async function invitedDevice(options: Parameters<SharedTime['device']>[0] = {}): Promise<ClientContext> {
   const device = await time.device(options);
-  await join(device, (await federation.createInvite()).code);
+  const { inviteId, code } = await federation.createInvite();
+  for (const node of federation.nodes)
+    await waitFor('the invite', async () => JSON.stringify(await node.get('/admin/v1/invites')).includes(inviteId));
+  await join(device, code);
   return device;
 }
 

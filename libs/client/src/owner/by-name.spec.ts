@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { cryptoReady, SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { encodePaperCode, openOwnPlan, parseEnvelopeOf, parseInvite, planKeyOf } from '@wardkeep/protocol/internal';
-import { buildFederation, InMemoryNodes } from '@wardkeep/testing';
+import { buildFederation, inMemoryNodes } from '@wardkeep/testing';
 import { memoryStore, readState } from '../core/index.js';
 import { deviceOf, inviteTo } from '../federation/epoch-transition.fixture.js';
 import { join } from '../federation/join.js';
@@ -16,7 +16,7 @@ const federation = buildFederation({ guardians: 3 });
 const identity = { surname: 'Achieng', givenNames: 'Grace', dateOfBirth: '1980-01-01' };
 const secret = { label: 'wallet', kind: 'note', bytes: SecretBytes.from(utf8('legal winner')) };
 const request = { identity, lock: 'name', secrets: [secret], contact: '+254712345678' } as const;
-const newDevice = () => deviceOf(memoryStore(), new InMemoryNodes(federation).transport);
+const newDevice = () => deviceOf(memoryStore(), inMemoryNodes(federation).transport);
 
 async function joined() {
   const device = newDevice();
