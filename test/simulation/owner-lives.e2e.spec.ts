@@ -5,6 +5,7 @@ import { simulate, TIMEOUT_MS } from './simulate.js';
 describe.each([
   ['owners recover wills, rehearse, and change names and beneficiaries', 'owners'],
   ['guardians meet her, or an impostor, around a claim of her death', 'meetings'],
+  ['backups without a sentence meet namesakes, planters, thieves and running wallets', 'name-locks'],
   ['versions, plans and claims reach the end of their retention', 'retention'],
   ['she is warned, and pauses a claim', 'warnings'],
   ['she enrols while a guardian is down', 'spares'],

@@ -3,7 +3,7 @@ import type { Forecast } from './invariants/forecast.js';
 import type { ClientContext } from '@wardkeep/client/internal';
 import type { SigningKey } from '@wardkeep/crypto/internal';
 import type { BackupId, FederationId, Plan, StatementId } from '@wardkeep/protocol/internal';
-import type { Claim, Item, Kind, OwnerHistory, Policy, Version } from './oracle/history.js';
+import type { Claim, Ground, Item, Kind, OwnerHistory, Policy, Version } from './oracle/history.js';
 import type { Guardian } from './world/guardian.js';
 
 export const OWNERS = 'Ada Ben Cleo Dov Edda Femi Gus Hana Ivo Jun Kai Lena Milo Nora Otis Pia'.split(' ');
@@ -14,6 +14,15 @@ export const THIEF = 'Thief';
 export const STRANGER = 'Stranger';
 /** Has false papers in the owner's name, and can only guess. */
 export const IMPOSTOR = 'Impostor';
+
+/** Has the owner's name and birth date, and true papers. */
+export const NAMESAKE = 'Namesake';
+/** Enrols a seed of his own under the owner's name. */
+export const PLANTER = 'Planter';
+
+/** Each person's own phone number. */
+export const numberOf = (name: string): string =>
+  `+2547123456${10 + [...OWNERS, THIEF, NAMESAKE, PLANTER].indexOf(name)}`;
 
 /** The name under which a thief hides an item. */
 export const ALIAS = 'Zebulon';
@@ -50,12 +59,30 @@ export interface Device {
   /** The oracle's number for the owner keys on it. */
   readonly key: number;
   holder: 'owner' | 'thief' | 'nobody';
+  /** When it left her hands. */
+  lostAt?: number;
+}
+
+/** Somebody else's backup under the owner's name, without a sentence. */
+export interface Lookalike {
+  readonly name: string;
+  readonly by: typeof NAMESAKE | typeof PLANTER;
+  readonly number: string;
+  /** Whether it names the planter as its heir. */
+  readonly hasHeir: boolean;
+  readonly backupId: BackupId;
+  readonly manifestId: StatementId;
+  readonly device: Device;
 }
 
 export interface RealClaim extends Claim {
   readonly name: string;
   readonly owner: Owner;
   readonly claimId: StatementId;
+  /** The person of whom the claimant has a kit, the number or the guardians' acquaintance, and which of them. Null with papers alone. */
+  readonly tie: { readonly to: string; readonly ground: Ground } | null;
+  /** The versions that it has opened with a doubt, and so left as they are. */
+  readonly doubted: Set<RealVersion>;
   readonly device: Device;
   /** A copy for probes, which go on after the client has erased the key. */
   readonly session: { readonly key: SigningKey; readonly federationId: FederationId };
@@ -92,6 +119,7 @@ export interface Owner extends OwnerHistory {
   surname?: string;
   readonly items: RealItem[];
   readonly claims: RealClaim[];
+  readonly lookalikes: Lookalike[];
   /** The device that she used last. */
   device: Device;
   diedAt: number | null;
@@ -132,5 +160,13 @@ export const targetsOf = ({ owner, claimant }: RealClaim): RealVersion[] =>
     ({ versions }) => versions.findLast((each) => claimant === THIEF || claimant === IMPOSTOR || !each.isByThief) ?? [],
   );
 
-export const needsWords = ({ kind }: RealClaim, { form }: RealItem): boolean =>
-  kind === 'recovery' || form !== 'no-phrase';
+export const needsWords = ({ kind }: RealClaim, { item, isByName }: RealVersion): boolean =>
+  isByName !== true && (kind === 'recovery' || item.form !== 'no-phrase');
+
+/** A backup without a sentence holds no phrase for heirs. */
+export const mayLackSentence = ({ form }: Pick<RealItem, 'form'>): boolean =>
+  form === 'unplanned' || form === 'no-phrase';
+
+/** Whether the claimant's ground leads to somebody else's backup: it is that of the claim's real subject, or has the stated number. */
+export const fits = ({ tie }: RealClaim, { by, number }: Lookalike): boolean =>
+  tie !== null && (tie.ground === 'contact' ? number === numberOf(tie.to) : by === tie.to);

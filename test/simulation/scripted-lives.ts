@@ -10,6 +10,7 @@ import { COPY_LIVES } from './copy-lives.js';
 import { DEATH_CHECK_LIVES } from './death-check-lives.js';
 import { HOME_LIVES } from './home-lives.js';
 import { MEETING_LIVES } from './meeting-lives.js';
+import { NAME_LOCK_LIVES } from './name-lock-lives.js';
 import { NAME_LIVES } from './name-lives.js';
 import { QUORUM_LIVES } from './quorum-lives.js';
 import { concludeClaims } from './random-life.js';
@@ -451,6 +452,7 @@ export const SCRIPTS: typeof FAULTS = {
   ...COPY_LIVES,
   ...FIRE_LIVES,
   ...MEETING_LIVES,
+  ...NAME_LOCK_LIVES,
   ...QUORUM_LIVES,
   ...RETENTION_LIVES,
   ...SPARE_LIVES,
@@ -472,6 +474,7 @@ export const GROUPS = new Map(
     fires: FIRE_LIVES,
     homes: HOME_LIVES,
     meetings: MEETING_LIVES,
+    'name-locks': NAME_LOCK_LIVES,
     owners: OWNERS,
     quorums: QUORUM_LIVES,
     retention: RETENTION_LIVES,

@@ -15,9 +15,18 @@ import type { Size } from './world/federation.js';
 type Menu = Readonly<Record<number, readonly Command[]>>;
 
 const BEFORE: Menu = {
-  1: [the.failRenewal, the.failCommit, the.remove, the.plant, the.goOffline, the.renew, the.changeTerms],
-  2: [the.changePlan, the.die, the.wait, the.removeBeneficiaries, the.erase],
-  4: [the.addItem, the.fillMailbox, the.stealDevice],
+  1: [
+    the.failRenewal,
+    the.failCommit,
+    the.remove,
+    the.plant,
+    the.goOffline,
+    the.renew,
+    the.changeTerms,
+    the.addSentence,
+  ],
+  2: [the.changePlan, the.die, the.wait, the.removeBeneficiaries, the.erase, the.dropSentence],
+  4: [the.addItem, the.fillMailbox, the.stealDevice, the.plantByName, the.enrolNamesake, the.updateUnattended],
 };
 /** A claim that all approve and only time holds back, so that a wrong date shows. */
 const CLAIM_AS_NAMED = command({
@@ -30,7 +39,11 @@ const CLAIM_AS_NAMED = command({
     return open(life, owner, heirsOf(owner, will?.executors[0] ?? STRANGER, true), { by: 'all', first: 0 });
   },
 });
-const CLAIM: Menu = { 1: [the.claimAsImpostor], 2: [the.claimAsOwner, the.claimAsHeir], 5: [CLAIM_AS_NAMED] };
+const CLAIM: Menu = {
+  1: [the.claimAsImpostor, the.claimAsNamesake, the.claimForDeadNamesake, the.claimAsPlanter],
+  2: [the.claimAsOwner, the.claimAsHeir],
+  5: [CLAIM_AS_NAMED],
+};
 const SOME_DAYS = { ...the.wait, args: fc.record({ days: fc.constantFrom(2, 5, 5, 21) }) };
 const PAUSE: Menu = { 1: [the.awaitDeadline], 4: [SOME_DAYS] };
 const DURING: Menu = {
@@ -46,6 +59,9 @@ const DURING: Menu = {
     the.renewAlive,
     the.remove,
     the.plant,
+    the.plantByName,
+    the.dropSentence,
+    the.addSentence,
     the.hold,
     the.pause,
     the.bounce,
@@ -56,7 +72,7 @@ const DURING: Menu = {
     the.awaitDeadline,
   ],
   2: [the.approve, the.continueClaim, the.partition],
-  4: [the.withdrawApproval, the.changeTerms, the.jumpClock],
+  4: [the.updateUnattended, the.matchBackups, the.withdrawApproval, the.changeTerms, the.jumpClock],
   9: [the.veto, the.comeBack, the.undoDeletion],
   40: [the.emptyMailbox],
 };
@@ -113,6 +129,7 @@ const UNTIL_DUE = fc.tuple(
   oneOf(CLAIM, 10),
   oneOf({ 1: [the.claimAsOwner, CLAIM_AS_NAMED].map(afterVeto) }),
   oneOf({ 1: [the.match] }),
+  oneOf({ 1: [the.matchBackups] }),
 );
 
 const votersOf = (by: Voters['by']) => VOTERS.map((voters) => ({ ...voters, by }));

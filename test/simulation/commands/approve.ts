@@ -10,18 +10,29 @@ import {
 import { checkReleases } from '../invariants/releases.js';
 import type { Life } from '../life.js';
 import { hasOnlyLateHeirs, namedIn } from '../oracle/conditions.js';
-import type { Reading } from '../oracle/history.js';
+import type { Ground, Reading } from '../oracle/history.js';
 import { inForce, meetingsSince, namedAt } from '../oracle/quorums.js';
 import { claimedItems, enrolledNameOf, marriedIdentityOf, type RealClaim, type RealItem } from '../people.js';
 import type { Guardian } from '../world/guardian.js';
+import { draftMatch } from './backup-match.js';
 import { command, NO_ARGS } from './command.js';
 import { decide, hasSigned, onlineGuardiansFrom, papersOf } from './decision.js';
 
-export const VOTERS = fc.record({
-  by: fc.constantFrom('quorum', 'quorum', 'all', 'all', 'all', 'all', 'one'),
+export interface Voters {
+  readonly by: 'one' | 'quorum' | 'all';
+  readonly first: number;
+  /** What a new claim's claimant has besides papers. By default a kit. */
+  readonly ground?: Ground;
+  /** Whether the claimant brings only papers to this meeting. */
+  readonly isMatchPutOff?: boolean;
+}
+
+export const VOTERS: fc.Arbitrary<Voters> = fc.record({
+  by: fc.constantFrom<Voters['by']>('quorum', 'quorum', 'all', 'all', 'all', 'all', 'one'),
   first: fc.nat(4),
+  ground: fc.constantFrom<Ground>('kit', 'member', 'contact'),
+  isMatchPutOff: fc.constantFrom(false, false, false, false, true),
 });
-export type Voters = typeof VOTERS extends fc.Arbitrary<infer T> ? T : never;
 
 const approvalsInForce = (life: Life, claim: RealClaim) =>
   inForce(life.situationOf(claim.owner), claim, claim.approvals);
@@ -43,7 +54,11 @@ export const approve = command({
   run: collectApprovals,
 });
 
-export async function collectApprovals(life: Life, claim: RealClaim, { by, first }: Voters): Promise<void> {
+export async function collectApprovals(
+  life: Life,
+  claim: RealClaim,
+  { by, first, isMatchPutOff }: Voters,
+): Promise<void> {
   const { owner, kind } = claim;
   const { guardians, size } = life.federation;
   const isFirst = claim.approvals.length === 0 && claim.voidedAt === null;
@@ -55,8 +70,11 @@ export async function collectApprovals(life: Life, claim: RealClaim, { by, first
   for (const guardian of undecided(life, claim, first).slice(0, wanted)) {
     await noteImpostors(life, claim, guardian);
     await checkEarlierVetoes(life, claim, guardian);
-    const approval = await decide(life, { guardian, claim }, 'vote', vote);
-    if (approval !== null) claim.approvals.push(approval);
+    const draft = isMatchPutOff === true ? null : await draftMatch(life, claim, guardian);
+    const approval = await decide(life, { guardian, claim }, 'vote', { ...vote, match: draft?.request });
+    if (approval === null) continue;
+    claim.approvals.push(approval);
+    draft?.note(approval);
   }
   await life.settle();
   if (isFirst && claim.approvals.length > 0) checkNotices(life, claim);

@@ -19,7 +19,8 @@ export const renewChecked = command({
   name: 'renew-checked',
   weight: 3,
   args: fc.record({ terms: TERMS, isSameSecret: fc.boolean() }),
-  targets: (life) => activeItems(life).filter((item) => item.form !== 'will' && canRenew(life, item)),
+  targets: (life) =>
+    activeItems(life).filter((item) => item.form !== 'will' && !newestOf(item).isByName && canRenew(life, item)),
   async run(life, item, { terms, isSameSecret }) {
     const { phrases, name, secret: old } = newestOf(item);
     const secret = isSameSecret ? old : `${old}, corrected`;

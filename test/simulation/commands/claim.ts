@@ -10,6 +10,7 @@ import {
   enrolledNameOf,
   IMPOSTOR,
   marriedIdentityOf,
+  NAMESAKE,
   type Owner,
   type RealClaim,
   STRANGER,
@@ -44,8 +45,39 @@ export const claimAsImpostor = command({
   run: (life, owner, voters) => open(life, owner, { kind: 'recovery', claimant: IMPOSTOR }, voters),
 });
 
+/** Somebody with her name and true papers claims. He has a tie only to what he has enrolled himself. */
+export const claimAsNamesake = command({
+  name: 'claim-as-namesake',
+  weight: 6,
+  args: VOTERS,
+  targets: (life) => claimable(life).filter(hasBackupByName),
+  run: (life, owner, voters) => open(life, owner, { kind: 'recovery', claimant: NAMESAKE, tiedTo: NAMESAKE }, voters),
+});
+
+/** Her namesake has died, and a court has appointed an executor. */
+export const claimForDeadNamesake = command({
+  name: 'claim-for-dead-namesake',
+  weight: 6,
+  args: VOTERS,
+  targets: claimAsNamesake.targets,
+  run: (life, owner, voters) =>
+    open(life, owner, { kind: 'inheritance', claimant: 'Notary', isAppointed: true, tiedTo: NAMESAKE }, voters),
+});
+
+const hasBackupByName = ({ items }: Owner): boolean =>
+  items.some(({ versions }) => versions.some(({ isByName }) => isByName));
+
+/** An impostor has nothing but papers. Of all that ties somebody to her, her phone gives a thief only the number. */
+function tieOf({ name }: Owner, { claimant, tiedTo = name }: Claimants, { ground = 'kit' }: Voters): RealClaim['tie'] {
+  return claimant === IMPOSTOR ? null : { to: tiedTo, ground: claimant === THIEF ? 'contact' : ground };
+}
+
 type Claimants = Pick<RealClaim, 'kind' | 'claimant'> &
-  Partial<Pick<RealClaim, 'joined' | 'isAppointed' | 'nameProofs' | 'originals'>> & { readonly continues?: RealClaim };
+  Partial<Pick<RealClaim, 'joined' | 'isAppointed' | 'nameProofs' | 'originals'>> & {
+    readonly continues?: RealClaim;
+    /** Whom the claim is really about. By default the owner. */
+    readonly tiedTo?: string | undefined;
+  };
 
 interface Heirs {
   readonly claimant: string;
@@ -87,8 +119,8 @@ export const continueClaim = command({
   args: VOTERS,
   targets: (life) => life.liveClaims.filter(({ kind, continues }) => kind === 'inheritance' && continues === null),
   run(life, continues, voters) {
-    const { owner, kind, claimant, joined, isAppointed } = continues;
-    return open(life, owner, { kind, claimant, joined, isAppointed, continues }, voters);
+    const { owner, kind, claimant, joined, isAppointed, tie } = continues;
+    return open(life, owner, { kind, claimant, joined, isAppointed, continues, tiedTo: tie?.to }, voters);
   },
 });
 
@@ -121,6 +153,9 @@ export async function open(
     ...{ ...who, openedAt, approvals: [], matches: [], rejections: [], holds: [], vetoes: [] },
     ...{ name, owner, claimId, device, isWithdrawn: false, mayBeClosed: false, closedAt: null, auditsLeft: 1 },
     ...{
+      tie: tieOf(owner, who, voters),
+      doubted: new Set(),
+      backupMatches: [],
       bounces: [],
       pauses: [],
       otherPeople: [],

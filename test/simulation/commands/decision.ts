@@ -5,17 +5,25 @@ import type { Life } from '../life.js';
 import type { Decision } from '../oracle/history.js';
 import { lastLowering } from '../oracle/quorums.js';
 import { shortestLife } from '../oracle/release.js';
-import { enrolledNameOf, identityOf, IMPOSTOR, marriedIdentityOf, newestOf, type RealClaim } from '../people.js';
+import {
+  enrolledNameOf,
+  identityOf,
+  IMPOSTOR,
+  marriedIdentityOf,
+  NAMESAKE,
+  newestOf,
+  type RealClaim,
+} from '../people.js';
 import { type Guardian, OperatorError } from '../world/guardian.js';
 
 /** Tolerance: a node signs nothing while it is frozen, has left, or is catching up with the new epoch (docs/protocol/reshare.md). */
 const DURING_RESHARE = ['FEDERATION_FROZEN', 'FEDERATION_MOVED', 'NOT_ACTING'];
 
-const ADDITIONS = ['match', 'will-match', 'name-confirmation'];
+const ADDITIONS = ['match', 'will-match', 'backup-match', 'name-confirmation'];
 
 /** The papers that a claimant shows. An impostor's are good enough. */
 export const papersOf = ({ claimant, owner }: RealClaim) => ({
-  identity: claimant === IMPOSTOR || claimant === owner.name ? enrolledNameOf(owner) : identityOf(claimant),
+  identity: [IMPOSTOR, NAMESAKE, owner.name].includes(claimant) ? enrolledNameOf(owner) : identityOf(claimant),
   ...(claimant === owner.name &&
     owner.isMarried === true && {
       // Her new papers also correct her date of birth.

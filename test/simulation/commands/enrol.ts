@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import type { Life } from '../life.js';
 import type { Form } from '../oracle/history.js';
-import { type Owner, OWNERS, type RealItem } from '../people.js';
+import { mayLackSentence, type Owner, OWNERS, type RealItem } from '../people.js';
 import { command } from './command.js';
 import { activeItems, enrolVersion, TERMS, type Terms } from './owner-key.js';
 
@@ -12,16 +12,47 @@ export interface NewItem {
   readonly terms: Terms;
   readonly withWill: boolean;
   readonly form?: Form;
+  /** It counts only for a form that needs no sentence. */
+  readonly isByName?: boolean;
 }
 
 const ITEM: fc.Arbitrary<NewItem> = fc.record({
   terms: TERMS,
   withWill: fc.constantFrom(true, true, true, false),
-  form: fc.constantFrom<Form>('usual', 'usual', 'usual', 'usual', 'no-phrase', 'will', 'unplanned'),
+  form: fc.constantFrom<Form>(
+    'usual',
+    'usual',
+    'usual',
+    'usual',
+    'no-phrase',
+    'no-phrase',
+    'will',
+    'unplanned',
+    'unplanned',
+  ),
+  isByName: fc.constantFrom(true, true, false),
 });
 
 const canEnrol = ({ federation }: Life, { terms }: NewItem): boolean =>
   terms.withoutSpare === true ? federation.up.length >= federation.size.q : federation.canEnrol;
+
+export function newOwner(life: Life, name: string): Owner {
+  return {
+    name,
+    items: [],
+    claims: [],
+    lookalikes: [],
+    checkIns: [],
+    contacts: [],
+    fullMailbox: [],
+    plantings: [],
+    device: life.newDevice(),
+    diedAt: null,
+    deathNotice: null,
+    executors: [],
+    activeAt: Date.now(),
+  };
+}
 
 /** A new owner enrols, with or without a will. */
 export const enrol = command({
@@ -35,20 +66,7 @@ export const enrol = command({
           .map((name) => ({ name }))
       : [],
   async run(life, { name }, args) {
-    const owner: Owner = {
-      name,
-      items: [],
-      claims: [],
-      checkIns: [],
-      contacts: [],
-      fullMailbox: [],
-      plantings: [],
-      device: life.newDevice(),
-      diedAt: null,
-      deathNotice: null,
-      executors: [],
-      activeAt: Date.now(),
-    };
+    const owner = newOwner(life, name);
     await enrolItem(life, owner, args);
     life.owners.push(owner);
   },
@@ -91,8 +109,12 @@ export function newItem(owner: Owner, form: Form): RealItem {
   };
 }
 
-async function enrolItem(life: Life, owner: Owner, { terms, withWill, form = 'usual' }: NewItem): Promise<void> {
+export async function enrolItem(
+  life: Life,
+  owner: Owner,
+  { terms, withWill, form = 'usual', isByName = false }: NewItem,
+): Promise<void> {
   const item = newItem(owner, form);
-  await enrolVersion(life, item, terms, withWill);
+  await enrolVersion(life, item, { ...terms, isByName: isByName && mayLackSentence(item) }, withWill);
   owner.items.push(item);
 }

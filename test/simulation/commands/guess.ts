@@ -7,9 +7,7 @@ import { type RealClaim, targetsOf, needsWords } from '../people.js';
 import { command } from './command.js';
 
 const findGuessable = (life: Life, claim: RealClaim) =>
-  targetsOf(claim).find(
-    (version) => needsWords(claim, version.item) && life.expect(claim, version).verdict !== 'never',
-  );
+  targetsOf(claim).find((version) => needsWords(claim, version) && life.expect(claim, version).verdict !== 'never');
 
 /** A claimant tries wrong phrases. */
 export const guess = command({

@@ -14,6 +14,7 @@ export const loseDevice = command({
   targets: (life) => living(life).filter(({ device }) => device.holder === 'owner'),
   async run(_, owner) {
     owner.device.holder = 'nobody';
+    owner.device.lostAt = Date.now();
   },
 });
 
@@ -25,6 +26,7 @@ export const stealDevice = command({
   targets: (life) => living(life).filter(({ device }) => device.holder !== 'thief'),
   async run(_, owner) {
     owner.device.holder = 'thief';
+    owner.device.lostAt ??= Date.now();
   },
 });
 

@@ -13,6 +13,8 @@ import {
   enrolledNameOf,
   isThere,
   mailPrefixOf,
+  mayLackSentence,
+  numberOf,
   newestOf,
   type RealItem,
   type RealVersion,
@@ -37,6 +39,10 @@ export type Terms = (typeof TERMS extends fc.Arbitrary<infer T> ? T : never) & {
   readonly mail?: string;
   /** Whether the version gets a name that the owner does not know. */
   readonly isRenamed?: boolean;
+  /** Whether the version has no sentence. By default a renewal keeps the lock. */
+  readonly isByName?: boolean;
+  /** Whether a thief leaves her number in the plan. By default he enters his own. */
+  readonly keepsNumber?: boolean;
   /** Whether she agrees to a new item without a spare. */
   readonly withoutSpare?: boolean;
 };
@@ -123,22 +129,24 @@ export async function draftPolicy(life: Life, item: RealItem, terms: Terms, with
     ...(delayDays !== null && { delaySeconds: delayDays * 86_400 }),
     ...((will === null || form !== 'unplanned') && { heirs: false as const }),
   };
+  const contact = numberOf(policy.isByThief && terms.keepsNumber !== true ? THIEF : owner.name);
+  const reach = { ...EMPTY_PLAN.owner, mail, ...(mayLackSentence(item) && { contact }) };
   return {
     policy,
     paths: { ...(form !== 'will' && { recovery }), ...(will !== null && form !== 'unplanned' && { inheritance }) },
-    plan: { ...EMPTY_PLAN, owner: { ...EMPTY_PLAN.owner, mail }, executors: told, instruction: mail },
+    plan: { ...EMPTY_PLAN, owner: reach, executors: told, instruction: mail },
   };
 }
 
 export type Committed = Pick<EnrolmentResult, 'backupId' | 'manifestId'>;
-type Content = Pick<RealVersion, 'policy' | 'secret' | 'phrases' | 'isRenamed'>;
+type Content = Pick<RealVersion, 'policy' | 'secret' | 'phrases' | 'isRenamed' | 'isByName'>;
 
 const nextName = ({ name, versions }: RealItem): string => `${name} version ${versions.length + 1}`;
 
 /** Prepares the first or the next version, with a new secret and new phrases. */
 export async function draftVersion(life: Life, item: RealItem, terms: Terms, withWill: boolean) {
   const name = nextName(item);
-  const { isRenamed = false } = terms;
+  const { isRenamed = false, isByName = item.versions.at(-1)?.isByName ?? false } = terms;
   const phrases = { recovery: terms.memorable ?? `the blue boat of ${name}`, inheritance: `a red kite over ${name}` };
   const phrase = item.form === 'no-phrase' ? null : phrases.inheritance;
   const secret = `the secret of ${name}`;
@@ -148,7 +156,7 @@ export async function draftVersion(life: Life, item: RealItem, terms: Terms, wit
     life.onDevice(item.device, (device) => {
       const request = {
         identity: isRenamed ? identityOf(ALIAS) : enrolledNameOf(item.owner),
-        memorable: item.form === 'will' ? null : phrases.recovery,
+        ...(isByName ? { lock: 'name' as const } : { memorable: item.form === 'will' ? null : phrases.recovery }),
         secrets: [{ label: 'wallet', kind: 'text', bytes: SecretBytes.from(utf8(secret)) }],
         policy: paths.recovery,
         inheritance: paths.inheritance === undefined ? null : { phrase, policy: paths.inheritance },
@@ -160,14 +168,14 @@ export async function draftVersion(life: Life, item: RealItem, terms: Terms, wit
         ? enrol(device, request)
         : commitRenewal(device, { ...request, backupId: item.backupId });
     });
-  return { policy, secret, phrases, isRenamed, send };
+  return { policy, secret, phrases, isRenamed, isByName, send };
 }
 
 /** Tells the oracle of a committed version. */
 export function addVersion(
   life: Life,
   item: RealItem,
-  { policy, secret, phrases, isRenamed = false }: Content,
+  { policy, secret, phrases, isRenamed = false, isByName = false }: Content,
   { backupId, manifestId }: Committed,
 ): void {
   const absent = life.federation.guardians.filter(({ isUp }) => !isUp);
@@ -179,6 +187,7 @@ export function addVersion(
     ...{ wrongGuesses: { recovery: 0, inheritance: 0 }, isErased: false, isLost: false, overdueOn: new Map() },
     rehearsals: [],
     isRenamed,
+    isByName,
     damagedOn: new Map(absent.map((guardian) => [guardian, Date.now()])),
   });
 }

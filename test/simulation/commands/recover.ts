@@ -8,13 +8,22 @@ import { checkAttachments } from '../invariants/cases.js';
 import { checkForecast } from '../invariants/forecast.js';
 import { checkBeneficiaryIsTold } from '../invariants/mail.js';
 import { explain } from '../invariants/releases.js';
+import { checkDoubt } from '../invariants/seeds.js';
 import { checkVersionSuite } from '../invariants/suites.js';
 import { checkCases, checkClaimantsView } from '../invariants/truth.js';
 import type { Life } from '../life.js';
 import { isLooser } from '../oracle/announcements.js';
 import { DAY, type Policy } from '../oracle/history.js';
 import { guessLimitOf, pathOf } from '../oracle/release.js';
-import { IMPOSTOR, type RealClaim, type RealItem, type RealVersion, targetsOf, needsWords } from '../people.js';
+import {
+  IMPOSTOR,
+  NAMESAKE,
+  type RealClaim,
+  type RealItem,
+  type RealVersion,
+  targetsOf,
+  needsWords,
+} from '../people.js';
 import { chooseHers } from './choose.js';
 import { command, NO_ARGS } from './command.js';
 import { actOf, addVersion, canRenew, type Committed, NO_CONDITIONS } from './owner-key.js';
@@ -26,10 +35,12 @@ export function wantedBy(claim: RealClaim): RealVersion[] {
     return targetsOf(claim).filter(
       (each) => each.policy.will !== null && releases.every(({ version }) => version !== each),
     );
-  if (claimant === IMPOSTOR || owner.diedAt !== null || device.holder !== 'owner') return [];
-  return targetsOf(claim).filter(
-    ({ item }) => item.form !== 'will' && item.device !== device && item.takeOvers.every(({ at }) => at < openedAt),
-  );
+  if (claimant === IMPOSTOR || claimant === NAMESAKE || owner.diedAt !== null || device.holder !== 'owner') return [];
+  return targetsOf(claim)
+    .filter((each) => !claim.doubted.has(each))
+    .filter(
+      ({ item }) => item.form !== 'will' && item.device !== device && item.takeOvers.every(({ at }) => at < openedAt),
+    );
 }
 
 /** Claims whose claimant still wants something. */
@@ -64,7 +75,10 @@ export const recover = command({
       if (recovered === null) continue;
       claim.releases.push({ at, item: version.item, version });
       life.record(claim.kind === 'recovery' ? 'recovered' : 'inherited', version.name, claim.owner);
-      if (claim.kind === 'recovery') await takeOver(life, claim, version, recovered);
+      checkDoubt(life, claim, version, recovered);
+      if (recovered.doubt !== undefined) claim.doubted.add(version);
+      const isLeft = recovered.doubt !== undefined && recovered.ownership.status === 'unchanged';
+      if (claim.kind === 'recovery' && !isLeft) await takeOver(life, claim, version, recovered);
       await life.settle();
       if (claim.kind === 'inheritance') checkBeneficiaryIsTold(life, claim, version.item);
       if (!isAll) break;
@@ -182,7 +196,7 @@ async function fetchSecret(
   };
   const [at, wasDue, ban] = [Date.now(), isDue(), findBan()];
   const input = {
-    ...(needsWords(claim, version.item) && { memorable: version.phrases[path] }),
+    ...(needsWords(claim, version) && { memorable: version.phrases[path] }),
     backup: version.manifestId,
     ...(!isRenewed && { afterwards: 'install' as const }),
   };

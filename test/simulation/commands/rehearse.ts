@@ -7,7 +7,10 @@ import { command } from './command.js';
 import { activeItems, actOf } from './owner-key.js';
 
 const canRehearse = (life: Life, item: RealItem): boolean =>
-  life.isQuiet && item.form !== 'will' && life.holdersOf(newestOf(item)).length >= life.federation.size.q;
+  life.isQuiet &&
+  item.form !== 'will' &&
+  !newestOf(item).isByName &&
+  life.holdersOf(newestOf(item)).length >= life.federation.size.q;
 
 /** The owner, or a thief, tests the memorable information. */
 export const rehearse = command({

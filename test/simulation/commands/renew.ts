@@ -1,5 +1,5 @@
 import { mustBeKept } from '../oracle/retention.js';
-import { hasWill, newestOf } from '../people.js';
+import { hasWill, mayLackSentence, newestOf } from '../people.js';
 import { command } from './command.js';
 import { activeItems, canRenew, deletedAt, enrolVersion, heldItems, TERMS } from './owner-key.js';
 
@@ -11,6 +11,19 @@ export const renew = command({
   targets: (life) => activeItems(life).filter((item) => canRenew(life, item)),
   run: (life, item, terms) => enrolVersion(life, item, terms, hasWill(item)),
 });
+
+/** A renewal that changes the lock, by the owner or by a thief. */
+const relock = (name: string, isByName: boolean) =>
+  command({
+    name,
+    weight: 4,
+    args: TERMS,
+    targets: (life, terms) =>
+      renew.targets(life, terms).filter((item) => mayLackSentence(item) && newestOf(item).isByName !== isByName),
+    run: (life, item, terms) => enrolVersion(life, item, { ...terms, isByName }, hasWill(item)),
+  });
+export const dropSentence = relock('drop-sentence', true);
+export const addSentence = relock('add-sentence', false);
 
 /** A renewal that adds a path for heirs. */
 export const addHeirs = command({

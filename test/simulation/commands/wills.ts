@@ -5,7 +5,7 @@ import { willsLeftTo } from '../invariants/wills.js';
 import type { Life } from '../life.js';
 import { type Bound, HOUR } from '../oracle/history.js';
 import { willDueAt, willKeptUntil } from '../oracle/wills.js';
-import { IMPOSTOR, newestOf, type RealClaim, type RealItem } from '../people.js';
+import { IMPOSTOR, NAMESAKE, newestOf, type RealClaim, type RealItem } from '../people.js';
 import { collectApprovals } from './approve.js';
 import { command, NO_ARGS } from './command.js';
 import { decide, papersOf } from './decision.js';
@@ -13,6 +13,7 @@ import { decide, papersOf } from './decision.js';
 const wantsWill = (claim: RealClaim): boolean =>
   willsLeftTo(claim).length > 0 &&
   claim.device.holder === 'owner' &&
+  claim.claimant !== NAMESAKE &&
   (claim.claimant === IMPOSTOR || claim.owner.diedAt === null);
 
 /** Guardians meet a recovery's claimant again, and match each will that their case offers. An impostor deceives them. */

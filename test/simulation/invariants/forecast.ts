@@ -1,7 +1,8 @@
 // Promise 10: with no further statement or fault, "ready" is followed by a release, and "lost" or "stopped" by none.
-import { claimStatus, type ClaimStatusReport, opensNow, readState } from '@wardkeep/client/internal';
+import { type ClaimStatusReport, opensNow, readState } from '@wardkeep/client/internal';
 import { dayOf, type Life } from '../life.js';
 import type { RealClaim, RealVersion } from '../people.js';
+import { fetchCheckedStatus } from './seeds.js';
 
 const ENDS = ['stopped', 'lost', 'not-found'];
 
@@ -28,8 +29,7 @@ export async function fetchForecast(life: Life, claim: RealClaim): Promise<void>
     return;
   if (life.federation.up.some(({ heldSince }) => heldSince > claim.openedAt) || life.federation.up.length === 0) return;
   const { claims } = await readState(device.context);
-  if (claims.some((each) => each.claimId === claimId))
-    noteForecast(life, claim, await life.onDevice(device, (context) => claimStatus(context, claimId)));
+  if (claims.some((each) => each.claimId === claimId)) noteForecast(life, claim, await fetchCheckedStatus(life, claim));
 }
 
 function isToldReady(life: Life, claim: RealClaim, { manifestId }: RealVersion): boolean {

@@ -1,5 +1,5 @@
 // Promise 10: what operators, owners and claimants are told.
-import { type CheckUpResult, claimStatus } from '@wardkeep/client/internal';
+import type { CheckUpResult } from '@wardkeep/client/internal';
 import type { CaseView, DeathNoticesResponse } from '@wardkeep/operator';
 import { dayOf, type Life } from '../life.js';
 import { dateOf, DAY, MARGIN } from '../oracle/history.js';
@@ -13,6 +13,7 @@ import { informedGuardians } from './cases.js';
 import { checkDeadlines } from './deadlines.js';
 import { noteForecast } from './forecast.js';
 import { explain } from './releases.js';
+import { fetchCheckedStatus } from './seeds.js';
 
 function checkStatus(life: Life, claim: RealClaim, items: readonly RealItem[], where: string, status: string): void {
   const allowed = trueStatuses(life.situationOf(claim.owner), claim, items);
@@ -76,6 +77,8 @@ function checkRenamed(life: Life, claim: RealClaim, listed: readonly { backupId:
   const wait = claim.releases.length > 0 ? 0 : longestDefaultOf(situation) + MARGIN;
   if (claim.kind !== 'recovery' || quorumAt(situation, standingApprovals(claim), 'latest') + wait > Date.now()) return;
   for (const item of claim.owner.items.filter((each) => each.form !== 'will' && newestOf(each).isRenamed === true)) {
+    // She learns nothing of a backup that guardians have yet to match.
+    if (item.versions.some(({ isByName }) => isByName)) continue;
     const isRetained = item.versions.some((each) => each.isRenamed !== true && mustBeKept(each));
     if (isRetained && listed.every(({ backupId }) => backupId !== item.backupId))
       life.fail('status', `${claim.name} is not told of ${item.name}, which was renamed`);
@@ -85,7 +88,7 @@ function checkRenamed(life: Life, claim: RealClaim, listed: readonly { backupId:
 /** The claimant learns nothing before q approvals, and nothing false afterwards. */
 export async function checkClaimantsView(life: Life, claim: RealClaim): Promise<void> {
   if (informedGuardians(life, claim).length < life.federation.up.length) return;
-  const report = await life.onDevice(claim.device, (device) => claimStatus(device));
+  const report = await fetchCheckedStatus(life, claim);
   const { status, backups, heirs, expiresAt, unavailable = [] } = report;
   noteForecast(life, claim, report);
   if (quorumAt(life.situationOf(claim.owner), claim.approvals, 'earliest') === Infinity) {

@@ -1,6 +1,9 @@
 /** What a life checks. */
 export const INVARIANTS = {
   safety: 'no guardian releases earlier than the oracle allows, or to anybody else',
+  seeds:
+    'a seed that she did not choose comes with a doubt and is not renewed, and her own comes without a needless one',
+  disclosure: 'a claimant learns that unmatched backups exist, and nothing else about them',
   retention: 'no guardian erases or loses a version that has to be kept',
   liveness: 'while q honest guardians respond, rightful requests succeed',
   'fail-closed': 'safety and retention also hold while reports are withheld',

@@ -40,6 +40,8 @@ export interface Act {
   readonly at: number;
   readonly key: number;
   readonly isByThief: boolean;
+  /** Whether her wallet signed it by itself. */
+  readonly isUnattended?: boolean;
 }
 
 export interface Will {
@@ -77,6 +79,8 @@ export interface Version extends Act {
   erasure?: { readonly at: number; readonly isDeleted: boolean };
   /** Whether it carries a name that no claim gives. */
   readonly isRenamed?: boolean;
+  /** Whether it has no sentence. */
+  readonly isByName?: boolean;
 }
 
 /**
@@ -109,6 +113,15 @@ export interface Match extends ItemDecision {
   readonly identified: readonly string[];
 }
 
+/** What a claimant has besides papers: a kit, the enrolled number, or a guardian who knows the member. */
+export type Ground = 'kit' | 'contact' | 'member';
+
+export interface BackupMatch extends ItemDecision {
+  readonly ground: Ground;
+  /** When she lost her phone, if she had by then. */
+  readonly lostAt: number | null;
+}
+
 export interface Claim {
   readonly kind: Kind;
   readonly claimant: string;
@@ -128,6 +141,8 @@ export interface Claim {
   /** The guardians who have since seen the original death certificate. Absent unless every approval rests on a copy. */
   readonly originals?: Decision[];
   readonly matches: Match[];
+  /** The matches of items without a sentence. */
+  readonly backupMatches: BackupMatch[];
   readonly holds: Decision[];
   readonly pauses: Decision[];
   /** Recoveries whose claimant the guardians have recorded as somebody else than the deceased. */

@@ -34,9 +34,12 @@ export function counts(reading: Reading, act: Act): boolean {
   return bound === 'latest' && !item.takeOvers.some(({ from, at }) => from === act.key && at < act.at);
 }
 
-/** Everything that her keys have signed (promise 5). A version has the date of its policy. */
+/** Her signs of life: everything that her keys have signed, except unattended updates (promise 5). A version has the date of its policy. */
 export const actsOf = ({ items, claims, checkIns }: OwnerHistory): Act[] => [
-  ...items.flatMap(({ policies, deletions }) => [...policies, ...deletions]),
+  ...items.flatMap(({ policies, deletions }) => [
+    ...policies.filter(({ isUnattended }) => !isUnattended),
+    ...deletions,
+  ]),
   ...claims.flatMap(({ vetoes }) => vetoes),
   ...checkIns,
 ];

@@ -52,6 +52,7 @@ function claimedWill() {
       bounces: [],
       vetoes: [],
       willMatches: [],
+      backupMatches: [],
       takenWills: [],
       releases: [],
     },

@@ -129,5 +129,10 @@ export function isRejected(situation: Situation, claim: Claim, bound: Bound): bo
 export function voidApprovals({ owner, now }: Situation, before = Infinity): void {
   const later = <T extends Decision>(all: readonly T[]): T[] => all.filter(({ at }) => at >= before);
   for (const claim of owner.claims.filter(({ openedAt }) => openedAt < before))
-    Object.assign(claim, { approvals: later(claim.approvals), matches: later(claim.matches), voidedAt: now });
+    Object.assign(claim, {
+      approvals: later(claim.approvals),
+      matches: later(claim.matches),
+      backupMatches: later(claim.backupMatches),
+      voidedAt: now,
+    });
 }

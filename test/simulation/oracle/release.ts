@@ -16,6 +16,7 @@ import {
   lineageOf,
 } from './history.js';
 import { counts } from './keys.js';
+import { endOfNameWait, matchedAt } from './name-lock.js';
 import { isDisproved, isRejected, lastLowering, quorumAt, upheld } from './quorums.js';
 import { isDeletedFor, mustBeKept } from './retention.js';
 import { afterPause, endFrom, endOfHolds, endOfWait } from './wait.js';
@@ -54,6 +55,8 @@ function findObstacle(reading: Reading, version: Version): string | null {
   if (isDisproved(reading, claim, bound)) return 'guardians have met her alive since (promise 5)';
   if (claim.kind === 'recovery' && item.form === 'will') return 'nobody can recover a will (promise 1)';
   if (approvedAt(reading) === Infinity) return 'too few guardians approve (promise 1)';
+  if (matchedAt(reading, version) === Infinity)
+    return 'too few guardians have matched it on more than papers (promise 1)';
   if (claim.kind === 'inheritance') {
     if (version.policy.will === null) return 'it has no heirs (promise 1)';
     if (rightOf(reading) === null) return 'the named heirs do not take part (promise 1)';
@@ -68,7 +71,11 @@ const hasOpened = ({ releases }: Claim, version: Version): boolean => releases.s
 
 function readyAt(reading: Reading, version: Version): number {
   if (findObstacle(reading, version) !== null) return Infinity;
-  return afterPause(reading, endOfWait(reading, version, approvedAt(reading)));
+  const decidedAt = Math.max(approvedAt(reading), matchedAt(reading, version));
+  return afterPause(
+    reading,
+    Math.max(endOfWait(reading, version, decidedAt), endOfNameWait(reading, version, decidedAt)),
+  );
 }
 
 /** When a version opens if only time passes; Infinity if it does not. */
@@ -110,11 +117,15 @@ function longestLife(situation: Situation, claim: Claim): number {
   const decidedAt = Math.max(
     claim.voidedAt ?? claim.openedAt,
     lastLowering(federation, 'latest').at,
-    lastOf([...claim.approvals, ...claim.matches, ...claim.releases]),
+    lastOf([...claim.approvals, ...claim.matches, ...claim.backupMatches, ...claim.releases]),
   );
   const ends = owner.items.flatMap((item) => {
     const reading: Reading = { ...situation, claim, item, bound: 'latest' };
-    return [endOfWait(reading, item.versions.at(-1)!, decidedAt), endOfHolds(reading)];
+    const newest = item.versions.at(-1)!;
+    const byName = item.versions.some(({ isByName }) => isByName)
+      ? dateOf(reading, newest.at, 'latest') + PERIODS[claim.kind].loosening
+      : 0;
+    return [endOfWait(reading, newest, decidedAt), byName, endOfHolds(reading)];
   });
   const heardAt = dateOf(situation, decidedAt, 'latest');
   const byDefault = heardAt + Math.max(...federation.terms.map((each) => each[claim.kind])) * DAY;

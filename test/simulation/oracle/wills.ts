@@ -34,14 +34,16 @@ function periodOf(reading: Reading): number {
   return Math.max(0, ...wills.map(({ waitingDays }) => waitingDays ?? byDefault)) * DAY;
 }
 
-/** When the claim opened a secret that the will's key had stored. Room: a successor of that key may do as well. */
+/** When the claim opened a secret that the will's key had stored with a sentence. Room: a successor of that key may do as well. */
 function provenAt({ owner, claim, item, now, bound }: Reading): number {
   const key = keyOf(item, now);
-  const proofs = claim.releases.filter(({ version, item: opened, at }) =>
-    bound === 'earliest'
-      ? leadsTo(owner, key, version.key)
-      : version.key === key && opened.takeOvers.filter((each) => each.at >= at).length === 1,
-  );
+  const proofs = claim.releases
+    .filter(({ version }) => !version.isByName)
+    .filter(({ version, item: opened, at }) =>
+      bound === 'earliest'
+        ? leadsTo(owner, key, version.key)
+        : version.key === key && opened.takeOvers.filter((each) => each.at >= at).length === 1,
+    );
   return Math.min(...proofs.map(({ at }) => at));
 }
 
