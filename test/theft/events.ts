@@ -1,6 +1,7 @@
 // Everything that can happen in a history.
 import { attend, correctReports, overrideForHeirs, report, reviewReports } from './guardians.js';
 import type { History } from './history.js';
+import { NAME_LOCK_EVENTS } from './name-locks.js';
 import { divorce, signerOf } from './starts.js';
 import {
   type Change,
@@ -15,7 +16,7 @@ import {
 } from './world.js';
 
 /** Returns what happens, or null if the event is impossible or would only repeat itself. */
-type Event = (history: History) => Step | null | Promise<Step | null>;
+export type Event = (history: History) => Step | null | Promise<Step | null>;
 type Step = () => unknown;
 
 const when = (isPossible: boolean, step: Step): Step | null => (isPossible ? step : null);
@@ -296,7 +297,15 @@ export const NODE_EVENTS: Record<string, Event> = {
   'a guardian restores an old share file': (history) => () => history.world.restoreGuardian(),
 };
 
-export const EVENTS: Record<string, Event> = { ...OWNER, ...THIEF, ...REPORTS, ...HEIRS, ...OTHER_NAMES, ...FATE };
+export const EVENTS: Record<string, Event> = {
+  ...OWNER,
+  ...THIEF,
+  ...REPORTS,
+  ...HEIRS,
+  ...OTHER_NAMES,
+  ...NAME_LOCK_EVENTS,
+  ...FATE,
+};
 
 /** @returns false if the event is not possible now, or was refused */
 export async function play(history: History, name: string): Promise<boolean> {

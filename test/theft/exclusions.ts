@@ -42,7 +42,10 @@ export const STATEMENTS: Record<string, Readonly<Record<string, Coverage>>> = {
   ),
   ...alike(['health', 'rehearsal-ticket', 'rehearsal-evaluation'], 'guardians', READ_ONLY),
   ...alike(['ticket', 'evaluation', 'release'], 'guardians', WITH_RELEASE),
-  ...alike(['admission', 'match', 'certified', 'will-match', 'backup-match'], 'guardians', EVERY_ENDING),
+  ...alike(['admission', 'match', 'certified', 'will-match'], 'guardians', EVERY_ENDING),
+  'backup-match': {
+    guardians: ['she has nothing but her number', 'her namesake claims', 'her namesake dies, and the notary claims'],
+  },
   ...alike(['pause', 'hold'], 'guardians', ONLY_DELAYS),
   ...alike(
     ['name-confirmation', 'death-confirmation'],
@@ -80,11 +83,18 @@ export const STATEMENTS: Record<string, Readonly<Record<string, Coverage>>> = {
       {
         owner: ['her wallet renews itself', 'she rewrites her will for Dina', 'her laptop enrols a seed'].concat(
           'her tablet enrols her savings with a key of its own',
+          ...['she drops her sentence', 'she adds a sentence', 'her wallet updates itself unattended'],
         ),
         thief: ['he replaces her wallet', 'he replaces her wallet and keeps Cara', 'he replaces her will'].concat(
           ...['he replaces her seed', 'he shuts heirs out', 'he renames her wallet'],
+          ...['he replaces her wallet by name, with her number', 'he replaces her wallet by name, with his number'],
         ),
-        others: ['her phone’s next holder enrols and reports it'],
+        others: [
+          'her phone’s next holder enrols and reports it',
+          'her namesake enrols',
+          'a stranger plants a backup with her number',
+          'a stranger plants a backup with her number, and names himself',
+        ],
       },
     ]),
   ),
@@ -126,7 +136,7 @@ export const STATEMENTS: Record<string, Readonly<Record<string, Coverage>>> = {
     others: ['the claim is withdrawn'],
   },
   'owner-key': {
-    owner: ['she recovers', 'she recovers without renewing'],
+    owner: ['she recovers', 'she recovers without renewing', 'she opens a seed that is not hers'],
     // If he poses as her, the judge fails after a report. Before one, he has deceived q guardians.
     thief: [
       'he recovers her wallet under his own name',

@@ -48,6 +48,7 @@ export async function report(history: History, key: string, since: number, tells
 /** Works through the tasks of a live heirs' case, and matches its items. */
 export async function attend(history: History, claim: Claim): Promise<void> {
   const { world, truth } = history;
+  await history.matchBackups(claim);
   const except = [...(history.unmatched.get(claim) ?? [])];
   const isNamedByThief = (item: string): boolean =>
     !dueOf(truth.lastChoice(item)).includes(claim.claimant) &&

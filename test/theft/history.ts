@@ -1,10 +1,13 @@
 // The steps of which events and endings consist. Each acts on the world, and records in the truth what really happened.
 import { Judge, Violation } from './judge.js';
+import { matchFor, moveFunds, subjectOf } from './name-locks.js';
 import { type Act, Truth } from './truth.js';
 import { type Change, type Claim, DAY, type Ending, HER_NAMES, HOUR, withPerson } from './world.js';
 import type { Heir, Name, Person, Signer, Version, World } from './world.js';
 
 const WILLS = ['will', 'old will'];
+
+export type Lock = Pick<Version, 'isByName' | 'number' | 'isUnattended'>;
 
 export class History {
   readonly truth = new Truth();
@@ -38,22 +41,31 @@ export class History {
   /** Whoever of Ada and the thief can sign for an item; null if that person lacks its key. */
   signerFor(person: 'Ada' | 'Thief', item: string): Signer | null {
     const key = this.truth.holders.get(item);
-    if (key === undefined) return null;
+    if (key === undefined || this.truth.emptied.has(item)) return null;
     if (person === 'Thief')
       return this.truth.stolenAt.has(this.truth.originOf(key)) ? { person, device: 'thief', key } : null;
     return this.isAlive && this.truth.herItems.includes(item) ? this.herSigner(key) : null;
   }
 
+  /** She keeps her own lock. Anybody else chooses a sentence. */
   nextVersion(item: string, by: Person, name = this.truth.versionsOf(item).at(-1)!.name): Version {
-    return { id: `${item} ${this.truth.versionsOf(item).length + 1}`, item, name, by, isWill: WILLS.includes(item) };
+    const isByName = by === 'Ada' && this.truth.lastVersion(item)?.isByName === true;
+    return {
+      id: `${item} ${this.truth.versionsOf(item).length + 1}`,
+      item,
+      name,
+      by,
+      isWill: WILLS.includes(item),
+      isByName,
+    };
   }
 
   /** Enrols or renews an item. She keeps her own name for it, whatever a thief has done. */
-  save(signer: Signer, item: string, heir: Heir | null | 'unchanged', name?: Name): Promise<boolean> {
+  save(signer: Signer, item: string, heir: Heir | null | 'unchanged', name?: Name, lock?: Lock): Promise<boolean> {
     const own = signer.person === 'Ada' ? this.truth.lastVersion(item)?.name : undefined;
     return this.sign(signer, item, {
       kind: 'version',
-      version: this.nextVersion(item, signer.person, name ?? own),
+      version: { ...this.nextVersion(item, signer.person, name ?? own), ...lock },
       heir,
     });
   }
@@ -105,13 +117,21 @@ export class History {
   async open(claimant: Person, names: readonly Name[], more: Pick<Claim, 'diedAt' | 'continues'> = {}): Promise<Claim> {
     const claim = { id: `claim ${this.claims.length + 1} by ${claimant}`, claimant, names, ...more };
     this.truth.openedAt.set(claim, this.world.now);
-    await this.world.open(claim);
+    const subject = subjectOf(claim);
+    if (subject !== null) this.truth.subjects.set(claim, subject);
+    await this.world.open(claim, matchFor(this.truth, claim));
     this.claims.push(claim);
     if (claim.continues?.claimant === claimant) this.unmatched.set(claim, this.unmatched.get(claim.continues) ?? []);
     // Promise 5: meeting her refutes a report of her death, and the override that rested on it.
     if (claimant === 'Ada')
       for (const report of this.truth.reportsUnder(names)) report.isRevoked ||= report.claim.diedAt !== undefined;
     return claim;
+  }
+
+  /** The claimant brings her ground again, for the backups that have lost their sentence since her meeting. */
+  async matchBackups(claim: Claim): Promise<void> {
+    const match = matchFor(this.truth, claim);
+    if (match !== null) await this.world.matchBackups(claim, match);
   }
 
   openAsHeir = (claimant: Person, names = HER_NAMES, continues?: Claim): Promise<Claim> =>
@@ -128,6 +148,7 @@ export class History {
     const found = (await this.listLive()).findLast(
       ({ id, claimant, names }) => claimant === 'Ada' && names.includes(name) && !this.truth.stolenAt.has(id),
     );
+    if (found !== undefined) await this.matchBackups(found);
     return found ?? this.open('Ada', [name]);
   }
 
@@ -177,6 +198,10 @@ export class History {
   async recover(claim: Claim, item: string, isRenewed: boolean): Promise<boolean> {
     const { truth } = this;
     const version = truth.lastVersion(item);
+    if (version.isByName === true) {
+      if (!(await this.judge.probe(claim)).includes(version.id)) return false;
+      if (!(await this.world.trusted(claim)).includes(version.id)) return moveFunds(this, claim, version);
+    }
     const hadPath = this.#hasPathForHeirs(item);
     const canChoose = isRenewed || hadPath;
     const heir = canChoose ? truth.lastChoice(item) : null;

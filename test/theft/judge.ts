@@ -1,10 +1,20 @@
-// The six properties of docs/development/thefts.md. The judge compares what a world does with the truth.
+// The seven properties of docs/development/thefts.md. The judge compares what a world does with the truth.
 import { findUnpermitted } from './permissions.js';
 import { excuseRelease, excuseStop, type Risk } from './risks.js';
 import type { Truth } from './truth.js';
-import { type Claim, DAY, dueOf, HER_DELAY_DAYS, type Person, type World } from './world.js';
+import { type Claim, DAY, dueOf, HER_DELAY_DAYS, type Person, type Version, type World } from './world.js';
 
-export type Property = 'wrong release' | 'loss' | 'no exit' | 'side effect' | 'disagreement' | 'no time to object';
+export type Property =
+  | 'wrong release'
+  | 'wrong seed'
+  | 'loss'
+  | 'no exit'
+  | 'side effect'
+  | 'disagreement'
+  | 'no time to object';
+
+/** The shortest wait of a backup without a sentence. */
+const WEEK = 7 * DAY;
 
 export class Violation extends Error {
   constructor(
@@ -35,6 +45,8 @@ export class Judge {
     for (const version of this.truth.acts.flatMap((act) => act.version ?? [])) {
       const { id, item, by } = version;
       if (!first.includes(id)) continue;
+      if (version.isByName === true) await this.judgeByName(claim, version);
+      if (this.truth.emptied.has(item)) continue;
       const obstacle = findUnpermitted(this.truth, claim, version, this.world.now);
       if (obstacle !== undefined)
         throw new Violation('no time to object', `${claim.id} opens ${id} in spite of ${obstacle}`);
@@ -44,6 +56,18 @@ export class Judge {
       this.accept(excuseRelease(this.truth, claim, item), 'wrong release', `${claim.claimant} gets ${id}`);
     }
     return first;
+  }
+
+  /** Without a sentence, a version opens only for the person whose it is or whose number it has, and after a week. */
+  private async judgeByName(claim: Claim, { id, item, by, number = by }: Version): Promise<void> {
+    const { truth, world } = this;
+    const subject = truth.subjects.get(claim);
+    if (![by, number, truth.versionsOf(item)[0]!.by].includes(subject!))
+      throw new Violation('wrong release', `${claim.id} opens ${id} on papers alone`);
+    if (world.now < truth.openedAt.get(claim)! + WEEK)
+      throw new Violation('no time to object', `${claim.id} opens ${id} within a week`);
+    if (claim.claimant === 'Ada' && by !== 'Ada' && (await world.trusted(claim)).includes(id))
+      throw new Violation('wrong seed', `she would adopt ${id}, whose seed ${by} knows`);
   }
 
   /** A recovery that has just opened must wait as long as she chose, whatever a reported key has signed. */

@@ -6,7 +6,7 @@ it.each([
   ['every history of one event and 300 seeded ones, where no accepted risk grows', ['--quick']],
   ['a seeded history on nodes', ['--nodes', '--seed', '1', '--histories', '1']],
 ])(
-  'keeps the six properties in %s',
+  'keeps the seven properties in %s',
   (_, args) => {
     const { status, output } = runInVirtualTime('theft', args);
     expect(status === 0 ? '' : output).toBe('');

@@ -12,7 +12,7 @@ it.each([
   ['a second recovery, when a restored guardian lacks the version of the first', ['--nodes', '--events', RESTORED]],
   ['a claim that comes months after the thief has replaced her heir', ['--nodes', '--events', SLOW_ESTATE]],
 ])(
-  'keeps the six properties in %s',
+  'keeps the seven properties in %s',
   (_, args) => {
     const { status, output } = runInVirtualTime('theft', args);
     expect(status === 0 ? '' : output).toBe('');
@@ -25,7 +25,7 @@ it.each(Object.keys(REMOVALS))(
   (rule) => {
     const { output } = runInVirtualTime('theft', ['--without', rule, '--seed', '1', '--histories', '3000', '--first']);
     expect(output).toMatch(
-      /^FAILED --events .*\n.*: (wrong release|loss|no exit|side effect|disagreement|no time to object): /m,
+      /^FAILED --events .*\n.*: (wrong release|wrong seed|loss|no exit|side effect|disagreement|no time to object): /m,
     );
   },
   TIMEOUT_MS,

@@ -30,5 +30,6 @@ export const STARTS: Record<string, readonly string[]> = {
   'after the theft': THEFT,
   'after the report': ['he steals her phone', 'he names himself in her will', 'he replaces her wallet', 'she reports'],
   'after her recovery': [...THEFT, 'she recovers'],
+  'after a theft without a sentence': ['she drops her sentence', '35 days pass', 'he steals her phone'],
   'after her death': ['he steals her phone', 'she dies'],
 };

@@ -44,7 +44,7 @@ const STORIES = [
   'he steals her phone; he names himself; he deletes her will; she adds a granddaughter; she recovers; she reports too early a date',
 ];
 
-it.each(STORIES)('keeps the six properties when %s', (events) => {
+it.each(STORIES)('keeps the seven properties when %s', (events) => {
   const { output } = runInVirtualTime('theft', ['--events', events]);
   expect(output).toContain('2 of 2 histories passed');
 });

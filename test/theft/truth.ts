@@ -50,6 +50,12 @@ export class Truth {
   readonly thiefsKeys = new Map<string, string>();
   readonly openedAt = new Map<Claim, number>();
   diedAt: number | null = null;
+  /** By claim, the person whom it is really about. An impostor's claim is about nobody. */
+  readonly subjects = new Map<Claim, Person>();
+  /** Set once she has no kit, and no guardian knows her. */
+  hasOnlyHerNumber = false;
+  /** The items whose funds she has moved to a new seed. They are worth nothing. */
+  readonly emptied = new Set<string>();
   /** Claims for which guardians signed too early a date although they were warned, within the date of a report. */
   readonly favoured = new Set<Claim>();
 
@@ -57,7 +63,17 @@ export class Truth {
   versionsOf = (item: string): Version[] => this.actsOn(item).flatMap(({ version }) => version ?? []);
 
   get enrolledByHer(): string[] {
-    return [...this.holders.keys()].filter((item) => this.versionsOf(item)[0]!.by === 'Ada');
+    return [...this.holders.keys()].filter((item) => this.versionsOf(item)[0]!.by === 'Ada' && !this.emptied.has(item));
+  }
+
+  get versionsByName(): Version[] {
+    return this.acts.flatMap(({ version }) => (version?.isByName === true ? version : []));
+  }
+
+  /** When she lost the first phone whose key still holds one of her items; null if there is none. */
+  get lostAt(): number | null {
+    const times = this.enrolledByHer.flatMap((item) => this.stolenAt.get(this.originOf(this.holders.get(item)!)) ?? []);
+    return times.length === 0 ? null : Math.min(...times);
   }
 
   /** Those that she has not deleted. */

@@ -3,8 +3,11 @@
 export const HOUR = 3_600_000;
 export const DAY = 24 * HOUR;
 
-/** Ada is the owner. Ben is her former husband, Cara her heir, Gina her granddaughter and Hugo her husband. The thief is a relative. */
-export type Person = 'Ada' | 'Ben' | 'Cara' | 'Dina' | 'Gina' | 'Hugo' | 'Stranger' | 'Thief';
+/**
+ * Ada is the owner. Ben is her former husband, Cara her heir, Gina her granddaughter and Hugo her husband. The thief is a relative.
+ * The namesake has her present name and birth date, and the notary is the namesake's heir.
+ */
+export type Person = 'Ada' | 'Ben' | 'Cara' | 'Dina' | 'Gina' | 'Hugo' | 'Namesake' | 'Notary' | 'Stranger' | 'Thief';
 /** From the start of a history to the day of a postponed heir. No history lasts that long. */
 export const POSTPONEMENT = 9 * 365 * DAY;
 
@@ -49,7 +52,21 @@ export interface Version {
   /** The person whose secret it holds. Only that person knows its words, but every heir knows the heirs' phrase. */
   readonly by: Person;
   readonly isWill: boolean;
+  /** Set if it has no sentence, so that nobody needs any words. */
+  readonly isByName?: boolean;
+  /** Whose phone number it is saved with. By default its maker's. */
+  readonly number?: Person;
+  /** Set if her wallet saved it by itself. */
+  readonly isUnattended?: boolean;
 }
+
+/** What guardians record besides papers: the items that they know as a member's, or the person whose number was stated. */
+export type Match = (
+  | { readonly ground: 'member'; readonly items: readonly string[] }
+  | { readonly ground: 'contact'; readonly number: Person }
+) & {
+  readonly lostAt: number | null;
+};
 
 /**
  * Her apps edit the stored conditions, and keep whatever a change does not mention. The thief's program writes whole ones.
@@ -121,13 +138,19 @@ export interface World {
   veto(signer: Signer, item: string, claim: Claim): Result<boolean>;
 
   /** Opens a claim, which guardians approve. */
-  open(claim: Claim): Result;
+  open(claim: Claim, match: Match | null): Result;
+  /** Guardians match the backups without a sentence that have appeared since. */
+  matchBackups(claim: Claim, match: Match): Result;
   /** Guardians match the wills of a recovery, or the items of an heirs' claim. */
   match(claim: Claim, except: readonly string[]): Result;
   end(claim: Claim, how: Ending): Result;
   isLive(claim: Claim): Result<boolean>;
   /** @returns null if the version does not open, and otherwise the conditions that the new key has signed */
   recover(claim: Claim, recovery: Recovery): Result<Signed | null>;
+  /** The ids of the versions without a sentence whose seeds the claimant's app would adopt. */
+  trusted(claim: Claim): Result<readonly string[]>;
+  /** Opens a doubted version with every default. Its item gets the claim's key, and no conditions are signed. */
+  openDoubted(claim: Claim, version: Version): Result;
   /** Recovers a version, but installs another device's public key. */
   handOver(claim: Claim, version: Version, key: string): Result;
   /**

@@ -19,6 +19,9 @@ const HEIRS_PHRASE = 'a red kite over the harbour wall';
 const RECORD_PASS_MS = 65_000;
 const wordsOf = (person: Person): string => `the blue boat that ${person} sailed`;
 
+const PEOPLE: readonly Person[] = ['Ada', 'Hugo', 'Namesake', 'Stranger', 'Thief'];
+export const numberOf = (person: Person): string => `+25471234567${PEOPLE.indexOf(person)}`;
+
 export const identityOf = (who: Name | Person) => ({
   surname: who === 'present' ? 'Okafor' : 'Keller',
   givenNames: who === 'present' || who === 'former' ? 'Ada' : who,
@@ -32,6 +35,8 @@ const REFUSALS = [
   'BACKUP_NOT_FOUND',
   'BACKUP_DELETED',
   'VERSIONS_TOO_MANY',
+  'SEED_DOUBTED',
+  'UPDATE_PUT_OFF',
 ];
 
 async function unlessRefused<T>(operation: Promise<T>, codes = REFUSALS): Promise<T | null> {
@@ -106,7 +111,11 @@ export class Devices {
     };
     return {
       paths: { ...(!isWill && { recovery }), ...(heir !== null && { inheritance }) },
-      plan: { ...EMPTY_PLAN, owner: { ...EMPTY_PLAN.owner, mail: `${person}@example.org` }, executors: told },
+      plan: {
+        ...EMPTY_PLAN,
+        owner: { ...EMPTY_PLAN.owner, mail: `${person}@example.org`, contact: numberOf(person) },
+        executors: told,
+      },
     };
   }
 
@@ -182,13 +191,20 @@ export class Devices {
         : await this.#conditionsFor(context, person, heir, version.isWill);
     const request = {
       identity: identityOf(version.name),
-      memorable: version.isWill ? null : wordsOf(person),
+      ...(version.isByName === true
+        ? { lock: 'name' as const, isUnattended: version.isUnattended }
+        : { memorable: version.isWill ? null : wordsOf(person) }),
       secrets: [{ label: version.item, kind: 'text', bytes: SecretBytes.from(utf8(version.id)) }],
-      policy: paths.recovery,
-      inheritance: paths.inheritance === undefined ? null : { phrase: HEIRS_PHRASE, policy: paths.inheritance },
-      plan: plan ?? undefined,
+      // The client signs no shorter wait than a week for a backup without a sentence.
+      policy: version.isByName === true ? { heirs: false as const } : paths.recovery,
+      inheritance:
+        paths.inheritance === undefined
+          ? null
+          : { phrase: version.isByName === true ? null : HEIRS_PHRASE, policy: paths.inheritance },
+      plan:
+        plan === null ? undefined : { ...plan, owner: { ...plan.owner, contact: numberOf(version.number ?? person) } },
     };
-    const renew = person === 'Ada' ? renewAsApps : client.commitRenewal;
+    const renew = person === 'Ada' && version.isUnattended !== true ? renewAsApps : client.commitRenewal;
     const saved = await (known ? renew(context, { ...request, backupId: known }) : client.enrol(context, request));
     this.backupIds.set(version.item, saved.backupId);
     this.manifestIds.set(version, saved.manifestId);
@@ -228,7 +244,11 @@ export class Devices {
   async recover(claim: Claim, { version, heir, renewal }: Recovery): Promise<Signed> {
     const context = await this.get(claim.id);
     const afterwards = renewal === null ? ('install' as const) : ('rotate' as const);
-    const input = { memorable: wordsOf(claim.claimant), backup: this.manifestIds.get(version)!, afterwards };
+    const input = {
+      ...(version.isByName !== true && { memorable: wordsOf(claim.claimant) }),
+      backup: this.manifestIds.get(version)!,
+      afterwards,
+    };
     const recover = async (more = {}) => (await client.recover(context, { ...input, ...more })).ownership;
     let ownership = await recover();
     let wasAsked = ownership.conditions !== undefined;
@@ -247,6 +267,21 @@ export class Devices {
     if (renewal !== null) this.manifestIds.set(renewal, ownership.rotation!.manifestId);
     await this.#noteKey(context, claim.id, version.item);
     return { heir: this.#heirIn(await client.fetchPolicy(context, this.backupIds.get(version.item)!)), wasAsked };
+  }
+
+  async trusted(claim: Claim): Promise<string[]> {
+    const { backups } = await client.claimStatus(await this.get(claim.id));
+    const trusted = backups.filter(({ doubt }) => doubt === undefined).map(({ manifestId }) => manifestId);
+    return [...this.manifestIds].flatMap(([{ id }, manifestId]) => (trusted.includes(manifestId) ? id : []));
+  }
+
+  async openDoubted(claim: Claim, version: Version): Promise<void> {
+    const context = await this.get(claim.id);
+    const { ownership } = await client.recover(context, { backup: this.manifestIds.get(version)!, isOwnVersion: true });
+    if (ownership.status !== 'installed' || ownership.error !== undefined)
+      throw new Error(`the doubted ${version.id} ended as "${ownership.status}"`, { cause: ownership.error });
+    this.#lastSigners.set(version.item, claim.id);
+    await this.#noteKey(context, claim.id, version.item);
   }
 
   /** A renewal needs all three guardians. She is told to try again later if a restored one has yet to learn of her new key. */

@@ -13,6 +13,7 @@ import {
   type Claim,
   DAY,
   type Ending,
+  type Match,
   type Recovery,
   type Signer,
   type Version,
@@ -23,6 +24,8 @@ import { Operators, settle } from './operators.js';
 
 /** Above every limit. A guardian that would serve the claim responds with `PATH_LOCKED`, and no guess is spent. */
 const PROBE_ATTEMPT = 1000;
+/** The second is the response on a path without words. */
+const WOULD_SERVE = ['PATH_LOCKED', 'ATTEMPTS_TOO_MANY'];
 
 export class NodeWorld implements World {
   readonly #devices: Devices;
@@ -65,7 +68,7 @@ export class NodeWorld implements World {
   veto = (signer: Signer, item: string, claim: Claim) =>
     this.#settled(this.#devices.veto(signer, item, this.#operators.claimIds.get(claim)!));
 
-  async open(claim: Claim): Promise<void> {
+  async open(claim: Claim, match: Match | null): Promise<void> {
     const { names, claimant, diedAt, continues } = claim;
     const context = await this.#devices.get(claim.id);
     const heir = {
@@ -81,11 +84,14 @@ export class NodeWorld implements World {
     this.#operators.claimIds.set(claim, (await this.#settled(openClaim(context, input))).claimId);
     const { keys, federationId } = (await readState(context)).claims.at(-1)!;
     this.#sessions.set(claim, { key: signingKeyPairFromSeed(keys!.signingSeed.reveal()), federationId });
-    await this.#operators.approve(claim);
+    await this.#operators.approve(claim, match);
     if (diedAt === undefined) this.#expiries.clear();
   }
 
   correctDeath: World['correctDeath'] = (claim) => this.#operators.correctDeath(claim);
+  matchBackups: World['matchBackups'] = (...args) => this.#operators.matchBackups(...args);
+  trusted: World['trusted'] = (claim) => this.#devices.trusted(claim);
+  openDoubted: World['openDoubted'] = (...args) => this.#settled(this.#devices.openDoubted(...args));
   match: World['match'] = (...args) => this.#operators.match(...args);
 
   async end(claim: Claim, how: Ending): Promise<void> {
@@ -153,10 +159,8 @@ export class NodeWorld implements World {
     const attempt = { ...fields, attempt: PROBE_ATTEMPT, alphaDigest: manifestId };
     const request = buildAttemptRequest(attempt, { federationId, epoch } as SealedConfig, key, this.now).text;
     const body = encodeBodyWhole({ request });
-    return (
-      (await guardian.serve('public', { method: 'POST', path: '/v1/attempts/ticket', body }))?.body.code ===
-      'PATH_LOCKED'
-    );
+    const response = await guardian.serve('public', { method: 'POST', path: '/v1/attempts/ticket', body });
+    return WOULD_SERVE.includes(response?.body.code);
   }
 
   /** A restored guardian lacks the shares of newer versions, so it only must not open more than the others. */

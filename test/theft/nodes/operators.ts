@@ -1,12 +1,12 @@
 // The guardians' operators, at the admin API.
-import { type CaseView, heirsAtDate, type KeyHistory } from '@wardkeep/operator';
+import { type BackupMatchRequest, type CaseView, heirsAtDate, type KeyHistory } from '@wardkeep/operator';
 import type { StatementId } from '@wardkeep/protocol/internal';
 import { passMinutes } from '../../simulation/commands/fire.js';
 import type { Federation } from '../../simulation/world/federation.js';
 import { type Guardian, OperatorError } from '../../simulation/world/guardian.js';
 import { sleep } from '../../simulation/world/virtual-time.js';
-import type { Claim, Effect, Form, Name, Person, Task } from '../world.js';
-import { type Devices, identityOf } from './devices.js';
+import type { Claim, Effect, Form, Match, Name, Person, Task, Version } from '../world.js';
+import { type Devices, identityOf, numberOf } from './devices.js';
 
 /** Long enough for a statement to be logged, pushed and acted on. */
 export const settle = (): Promise<void> => sleep(1200);
@@ -54,13 +54,46 @@ export class Operators {
     return true;
   }
 
-  async approve(claim: Claim): Promise<void> {
+  /** The grounds that fit a backup without a sentence in the case; undefined if none does. */
+  async #draft(claim: Claim, match: Match | null): Promise<BackupMatchRequest | undefined> {
+    if (match === null) return undefined;
+    const { backups } = await this.read(claim);
+    const shown = [...this.devices.manifestIds]
+      .filter(
+        ([{ isByName }, id]) =>
+          isByName && backups.some((each) => each.manifestId === id && each.byName?.mayMatch !== false),
+      )
+      .map(([version]) => version);
+    const { lostAt } = match;
+    if (match.ground === 'contact') {
+      const hasNumber = ({ item }: Version): boolean =>
+        [...this.devices.manifestIds.keys()].some(
+          (each) => each.item === item && (each.number ?? each.by) === match.number,
+        );
+      return shown.some(hasNumber)
+        ? { grounds: [{ kind: 'contact', stated: numberOf(match.number) }], lostAt }
+        : undefined;
+    }
+    const grounds = match.items
+      .filter((item) => shown.some((each) => each.item === item))
+      .map((item) => ({ kind: 'member' as const, backupId: this.devices.backupIds.get(item)! }));
+    return grounds.length > 0 ? { grounds, lostAt } : undefined;
+  }
+
+  async matchBackups(claim: Claim, match: Match): Promise<void> {
+    await this.#catchUp(claim);
+    const request = await this.#draft(claim, match);
+    if (request !== undefined) await this.#postAll(claim, 'backup-match', request);
+  }
+
+  async approve(claim: Claim, match: Match | null = null): Promise<void> {
     const { diedAt, names } = claim;
     const death = { names: names.map(identityOf), date: dayOfDeath(claim), check: 'register', independent: true };
     if (diedAt !== undefined) await this.#postAll(claim, 'admission');
     await this.#postAll(claim, 'vote', {
       decision: 'approve',
       ...papersOf(claim),
+      match: await this.#draft(claim, match),
       ...(diedAt !== undefined && { death }),
     });
   }

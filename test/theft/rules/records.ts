@@ -1,5 +1,6 @@
 // One guardian's records, without signatures, and how a node loads them for the rules.
 import {
+  type BackupMatch,
   ballotsOf,
   type ClaimRecord,
   type ItemRecord,
@@ -12,6 +13,7 @@ import {
   HER_DELAY_DAYS,
   type Heir,
   heirWith,
+  type Match,
   type Name,
   type Person,
   POSTPONEMENT,
@@ -68,12 +70,19 @@ export class StoredItem {
     return policies.at(-1)!.id;
   }
 
-  commit({ id: manifestId, name }: Version, conditions: Unsigned, now: number): void {
+  commit({ id: manifestId, name, isByName, isUnattended }: Version, conditions: Unsigned, now: number): void {
     const { commits, versions, ownerKey: madeBy } = this.record;
     const policyId: Unsigned = this.addPolicy(conditions, false, now);
     const version = { manifestId, backupVersion: commits.length + 1, committedAt: now };
-    const paths: Unsigned = Object.fromEntries(Object.keys(conditions).map((path) => [path, { unlock: 'phrase' }]));
-    commits.push({ policyId, stagedBy: now, deletableFrom: now, ...this.act(now), ...version });
+    const unlocks: Unsigned = isByName
+      ? { recovery: 'name', inheritance: 'quorum' }
+      : { recovery: 'memorable', inheritance: 'phrase' };
+    const paths: Unsigned = Object.fromEntries(
+      Object.keys(conditions).map((path) => [path, { unlock: unlocks[path] }]),
+    );
+    const flag = isUnattended === true && { isUnattended };
+    Object.assign(this.record.policies.at(-1)!.body, flag);
+    commits.push({ policyId, stagedBy: now, deletableFrom: now, ...this.act(now), ...version, ...flag });
     versions.push({ madeBy, paths, source: { policyId }, ...version });
     this.names.set(manifestId, name);
   }
@@ -108,6 +117,7 @@ export class StoredClaim {
   readonly revocations: Unsigned[] = [];
   readonly matches: Unsigned[] = [];
   readonly willMatches: Unsigned[] = [];
+  readonly backupMatches: BackupMatch[] = [];
   readonly certified: Unsigned[] = [];
   readonly warnedAt = new Map<string, number>();
   stored: ClaimRecord['stored'];
@@ -176,6 +186,12 @@ export class StoredClaim {
     }
   }
 
+  matchBackup(backupId: string, { ground, lostAt }: Match, now: number): void {
+    if (this.backupMatches.some((each) => each.backupId === backupId && each.ground === ground)) return;
+    for (const index of QUORUM)
+      this.backupMatches.push({ backupId, ground, lostAt, by: signedBy(index), issuedAt: now, knownAt: now });
+  }
+
   matchWill(backupId: string, ownerKey: string, now: number): void {
     for (const index of QUORUM)
       this.willMatches.push({ backupId, ownerKey, by: signedBy(index), issuedAt: now, knownAt: now });
@@ -216,6 +232,7 @@ export class StoredClaim {
       isWithdrawn,
       ballots: this.#ballots,
       releases: this.releases,
+      backupMatches: this.backupMatches,
       covers: new Set(items.flatMap((item) => item.listUnder(claim.names))),
       ...(heirs === false ? { wills: { matches: this.willMatches, warnedAt } } : { heirs }),
     };

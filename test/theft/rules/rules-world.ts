@@ -1,7 +1,7 @@
 // The world of the pure rules: one guardian's unsigned records, and a device that behaves as the client does.
 import * as rules from '@wardkeep/protocol/internal';
 import type { InWorld } from '../search.js';
-import type { Change, Claim, Ending, Heir, Name, Recovery, Signer, Version, World } from '../world.js';
+import type { Change, Claim, Ending, Heir, Match, Name, Recovery, Signer, Version, World } from '../world.js';
 import './cheaper-arrays.js';
 import { formOf, listTasks, override } from './cases.js';
 import { editedPaths } from './edits.js';
@@ -50,6 +50,7 @@ class RulesWorld implements World {
       if (paths === null || (person === 'Ada' && !isFirst && this.#findChoice(item) !== null)) return null;
       if (version === null) item.addPolicy(paths, true, this.#step());
       else item.commit(version, paths, this.#step());
+      Object.assign(record.policies.at(-1)!.body, { contact: version?.number ?? person });
       if (isFirst) node.items.push(item);
     }
     return { heir: heirOf(record.policies.at(-1)) };
@@ -97,9 +98,36 @@ class RulesWorld implements World {
     return true;
   }
 
-  open(claim: Claim): void {
+  open(claim: Claim, match: Match | null): void {
     this.#step();
     this.#node.open(claim);
+    if (match !== null) this.matchBackups(claim, match);
+  }
+
+  matchBackups(claim: Claim, match: Match): void {
+    const [node, stored] = [this.#node, this.#stored(claim)];
+    const before = stored.backupMatches.length;
+    for (const { record } of node.items.filter((item) => item.listUnder(claim.names).length > 0))
+      if (record.versions.some(rules.isLockedByName) && this.#fits(record.backupId, stored, match))
+        stored.matchBackup(record.backupId, match, this.now);
+    if (stored.backupMatches.length > before) node.touch(stored);
+  }
+
+  #fits(id: string, { kind, claim }: StoredClaim, match: Match): boolean {
+    if (match.ground === 'member') return match.items.includes(id);
+    const { versions } = this.#node.stateOf(this.#node.findItem(id)!, kind, claim.names[0]);
+    return rules
+      .policiesWithHerContact(versions, match.lostAt)
+      .some(({ body }: Unsigned) => body.contact === match.number);
+  }
+
+  trusted = (claim: Claim): string[] =>
+    this.#node
+      .settle(this.#stored(claim))
+      .versions.flatMap(({ byName, manifestId }) => (byName?.doubt === null ? manifestId : []));
+
+  openDoubted(claim: Claim, version: Version): void {
+    this.#takeOver(claim, version, claim.id);
   }
 
   match(claim: Claim, except: readonly string[]): void {
