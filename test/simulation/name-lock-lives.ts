@@ -12,7 +12,7 @@ import { concludeClaims } from './random-life.js';
 import type { Script } from './run-life.js';
 import { inherit, on, opened, QUORUM, replace, script, type Step, terms, wait } from './script-steps.js';
 
-/** She has made no plan, so an appointed executor may claim. Her wish for a delay of one day does not count. */
+/** She has made no plan, so an appointed executor may claim. */
 const BY_NAME: NewItem = { terms: terms(), withWill: true, form: 'unplanned', isByName: true };
 const FOR_EVA: NewItem = { ...BY_NAME, form: 'no-phrase' };
 const WITH_SENTENCE: NewItem = { ...BY_NAME, isByName: false };
@@ -40,11 +40,11 @@ const enrolNewSeed: Step = async (life) => {
   await enrolItem(life, owner!, BY_NAME);
 };
 
-/** How many of her own versions came with a doubt. */
+/** How many of her own items came with a doubt. */
 const doubted =
   (count: number): Step =>
   async ({ owners }) =>
-    assert.equal(owners[0]!.claims.flatMap((each) => [...each.doubted]).length, count);
+    assert.equal(owners[0]!.items.filter(({ isEmptied }) => isEmptied).length, count);
 const versions =
   (count: number): Step =>
   async ({ items }) =>

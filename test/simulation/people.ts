@@ -81,8 +81,6 @@ export interface RealClaim extends Claim {
   readonly claimId: StatementId;
   /** The person of whom the claimant has a kit, the number or the guardians' acquaintance, and which of them. Null with papers alone. */
   readonly tie: { readonly to: string; readonly ground: Ground } | null;
-  /** The versions that it has opened with a doubt, and so left as they are. */
-  readonly doubted: Set<RealVersion>;
   readonly device: Device;
   /** A copy for probes, which go on after the client has erased the key. */
   readonly session: { readonly key: SigningKey; readonly federationId: FederationId };
@@ -103,6 +101,8 @@ export interface RealItem extends Item {
   readonly owner: Owner;
   readonly versions: RealVersion[];
   backupId: BackupId | null;
+  /** Set once she has moved its funds to a new seed. Nobody signs for it afterwards. */
+  isEmptied?: true;
   /** The conditions that she has picked during a recovery, until it renews the item. */
   chosen?: Policy;
   /** The statement of each policy that has a plan. */

@@ -1,6 +1,6 @@
 // Truthful guardians match backups without a sentence, on the ground that the claimant really has.
 import type { BackupMatchRequest, CaseView } from '@wardkeep/operator';
-import type { BackupId } from '@wardkeep/protocol/internal';
+import { type BackupId, kitIdOf } from '@wardkeep/protocol/internal';
 import { checkReleases } from '../invariants/releases.js';
 import type { Life } from '../life.js';
 import type { Decision, Ground } from '../oracle/history.js';
@@ -26,7 +26,9 @@ function lostAtOf({ kind, claimant, owner }: RealClaim): number | null {
 
 function groundsFor(ground: Ground, person: string, ids: readonly BackupId[]): BackupMatchRequest['grounds'] {
   if (ground === 'contact') return [{ kind: ground, stated: numberOf(person).replace('+254', '0') }];
-  return ids.map((backupId) => (ground === 'kit' ? { kind: ground, code: backupId } : { kind: ground, backupId }));
+  return ids.map((backupId) =>
+    ground === 'kit' ? { kind: ground, code: kitIdOf(backupId) } : { kind: ground, backupId },
+  );
 }
 
 /** The match that a guardian can sign; null if the claimant's ground fits nothing in the case. */

@@ -154,7 +154,6 @@ export async function open(
     ...{ name, owner, claimId, device, isWithdrawn: false, mayBeClosed: false, closedAt: null, auditsLeft: 1 },
     ...{
       tie: tieOf(owner, who, voters),
-      doubted: new Set(),
       backupMatches: [],
       bounces: [],
       pauses: [],

@@ -27,7 +27,6 @@ const lacking =
       ? recentOwners.filter(({ lookalikes }) => lookalikes.every((each) => each.by !== by))
       : [];
 
-/** Each asks for the shortest waits. */
 async function enrolLookalike(life: Life, owner: Owner, what: Pick<Lookalike, 'by' | 'number' | 'hasHeir'>) {
   const device = life.newDevice();
   const name = `the ${what.by.toLowerCase()}'s backup`;
@@ -38,7 +37,6 @@ async function enrolLookalike(life: Life, owner: Owner, what: Pick<Lookalike, 'b
       identity: enrolledNameOf(owner),
       lock: 'name',
       secrets: [{ label: 'wallet', kind: 'text', bytes: SecretBytes.from(utf8(name)) }],
-      policy: { delaySeconds: 0 },
       inheritance: what.hasHeir ? { phrase: null, policy: { ...DEFAULT_INHERITANCE, executors: named } } : null,
       plan: { ...EMPTY_PLAN, owner: { ...EMPTY_PLAN.owner, contact: what.number }, executors: told },
     });

@@ -63,7 +63,9 @@ export const deletedAt = (item: RealItem): number | null =>
 
 /** Items whose key is in somebody's hands while the owner lives. `test/theft` covers what a key signs after her death. */
 export const heldItems = (life: Life): RealItem[] =>
-  life.items.filter(({ owner, device }) => owner.diedAt === null && device.holder !== 'nobody');
+  life.items.filter(
+    ({ owner, device, isEmptied }) => owner.diedAt === null && device.holder !== 'nobody' && !isEmptied,
+  );
 
 /** Those of them that are neither deleted nor lost. */
 export const activeItems = (life: Life): RealItem[] => heldItems(life).filter(isThere);
@@ -102,7 +104,9 @@ function draftWill({ federation, reshare }: Life, { form, device }: RealItem, te
 export async function draftPolicy(life: Life, item: RealItem, terms: Terms, withWill: boolean) {
   await chooseIfAsked(life, item, actOf(item));
   const { owner, form } = item;
-  const { delayDays } = terms;
+  // The client signs no wait below a week for a backup without a sentence.
+  const isByName = terms.isByName ?? item.versions.at(-1)?.isByName ?? false;
+  const delayDays = isByName && (terms.delayDays ?? 7) < 7 ? 7 : terms.delayDays;
   const mail = terms.mail ?? `${mailPrefixOf(item)}${item.policies.length + 1}@example.org`;
   const will = withWill || form === 'will' ? draftWill(life, item, terms) : null;
   const policy: Policy = { ...actOf(item), delayDays, will, mail };

@@ -1,4 +1,11 @@
-import { ClientError, fetchPolicy, readState, recover as runRecovery, type Recovered } from '@wardkeep/client/internal';
+import {
+  answerDoubt,
+  ClientError,
+  fetchPolicy,
+  readState,
+  recover as runRecovery,
+  type Recovered,
+} from '@wardkeep/client/internal';
 import { fromUtf8 } from '@wardkeep/crypto/internal';
 import type { CaseView } from '@wardkeep/operator';
 import { parseEnvelopeOf } from '@wardkeep/protocol/internal';
@@ -36,11 +43,9 @@ export function wantedBy(claim: RealClaim): RealVersion[] {
       (each) => each.policy.will !== null && releases.every(({ version }) => version !== each),
     );
   if (claimant === IMPOSTOR || claimant === NAMESAKE || owner.diedAt !== null || device.holder !== 'owner') return [];
-  return targetsOf(claim)
-    .filter((each) => !claim.doubted.has(each))
-    .filter(
-      ({ item }) => item.form !== 'will' && item.device !== device && item.takeOvers.every(({ at }) => at < openedAt),
-    );
+  return targetsOf(claim).filter(
+    ({ item }) => item.form !== 'will' && item.device !== device && item.takeOvers.every(({ at }) => at < openedAt),
+  );
 }
 
 /** Claims whose claimant still wants something. */
@@ -76,9 +81,8 @@ export const recover = command({
       claim.releases.push({ at, item: version.item, version });
       life.record(claim.kind === 'recovery' ? 'recovered' : 'inherited', version.name, claim.owner);
       checkDoubt(life, claim, version, recovered);
-      if (recovered.doubt !== undefined) claim.doubted.add(version);
-      const isLeft = recovered.doubt !== undefined && recovered.ownership.status === 'unchanged';
-      if (claim.kind === 'recovery' && !isLeft) await takeOver(life, claim, version, recovered);
+      if (claim.kind === 'recovery') await takeOver(life, claim, version, recovered);
+      if (claim.kind === 'recovery' && recovered.doubt !== undefined) await closeDoubted(life, version.item);
       await life.settle();
       if (claim.kind === 'inheritance') checkBeneficiaryIsTold(life, claim, version.item);
       if (!isAll) break;
@@ -87,6 +91,14 @@ export const recover = command({
     await checkCases(life, claim);
   },
 });
+
+/** She has moved her funds, and says so. */
+async function closeDoubted(life: Life, item: RealItem): Promise<void> {
+  const act = actOf(item);
+  await life.onDevice(item.device, (device) => answerDoubt(device, item.backupId!, 'moved'));
+  item.deletions.push(act);
+  item.isEmptied = true;
+}
 
 export async function takeOver(
   life: Life,

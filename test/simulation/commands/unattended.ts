@@ -16,6 +16,7 @@ export const updateUnattended = command({
         newestOf(item).isByName &&
         item.device.holder === 'owner' &&
         isThere(item) &&
+        !item.isEmptied &&
         canRenew(life, item) &&
         life.isQuiet,
     ),
@@ -36,7 +37,7 @@ export const updateUnattended = command({
         plan: plan ?? undefined,
       };
       return commitRenewal(device, request).catch((error: unknown) => {
-        if (error instanceof ClientError && error.code === 'CLAIM_OPEN') return null;
+        if (error instanceof ClientError && error.code === 'UPDATE_PUT_OFF') return null;
         throw error;
       });
     });

@@ -12,6 +12,7 @@ import {
   type Situation,
   type Version,
 } from './history.js';
+import { areLinked } from './keys.js';
 import { standingQuorumAt } from './quorums.js';
 import { afterFire } from './wait.js';
 
@@ -58,8 +59,12 @@ export function expectedDoubt(
   const matches = claim.backupMatches.filter((each) => each.item === item);
   if (version.isByThief || matches.every(({ ground }) => ground === 'contact')) return 'must';
   // Room: guardians cannot tell her second device from a planter's, or her later version from a thief's.
-  const keys = new Set(owner.items.flatMap(({ versions }) => versions.map(({ key }) => key)));
-  const isAlone = keys.size === 1 && owner.plantings.length === 0;
+  const hasOneKey = owner.items.every(({ versions }) =>
+    areLinked(owner, versions[0]!.key, version.key, claim.openedAt),
+  );
+  // Room: a version that an earlier recovery has left unrenewed may have been doubted then.
+  const wasOpened = owner.claims.some((each) => each !== claim && each.releases.some((one) => one.version === version));
+  const isAlone = hasOneKey && !wasOpened && owner.plantings.length === 0;
   const isEarly = matches.every(({ lostAt }) => version.at < (lostAt ?? claim.openedAt) - MARGIN);
   return isAlone && isEarly && matches.every(({ ground }) => ground !== 'contact') ? 'never' : 'may';
 }

@@ -17,6 +17,8 @@ import type { Heir, Name, Person, Recovery, Signed, Signer, Version } from '../w
 const HEIRS_PHRASE = 'a red kite over the harbour wall';
 /** Nodes fetch the records that they lack once a minute. */
 const RECORD_PASS_MS = 65_000;
+/** The client signs no wait below a week for a backup without a sentence, so that one has the default. */
+const BY_NAME = { heirs: false } as const;
 const wordsOf = (person: Person): string => `the blue boat that ${person} sailed`;
 
 const PEOPLE: readonly Person[] = ['Ada', 'Hugo', 'Namesake', 'Stranger', 'Thief'];
@@ -179,7 +181,9 @@ export class Devices {
     const { paths } = await client.fetchPolicy(context, backupId);
     if (paths.inheritance === undefined && heir !== null) return null;
     const conditions = await this.#conditionsFor(context, person, heir, paths.recovery === undefined);
-    await client.changePolicy(context, { backupId, ...conditions });
+    const isByName = [...this.manifestIds.keys()].findLast((each) => each.item === item)!.isByName === true;
+    const signed = { ...conditions.paths, ...(isByName && { recovery: BY_NAME }) };
+    await client.changePolicy(context, { backupId, paths: signed, plan: conditions.plan });
     return { heir };
   }
 
@@ -195,8 +199,7 @@ export class Devices {
         ? { lock: 'name' as const, isUnattended: version.isUnattended }
         : { memorable: version.isWill ? null : wordsOf(person) }),
       secrets: [{ label: version.item, kind: 'text', bytes: SecretBytes.from(utf8(version.id)) }],
-      // The client signs no shorter wait than a week for a backup without a sentence.
-      policy: version.isByName === true ? { heirs: false as const } : paths.recovery,
+      policy: version.isByName === true ? BY_NAME : paths.recovery,
       inheritance:
         paths.inheritance === undefined
           ? null
