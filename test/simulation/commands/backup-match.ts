@@ -53,10 +53,12 @@ export async function draftMatch(life: Life, claim: RealClaim, guardian: Guardia
     policies.every(({ isByThief, mail }) => !isByThief && mail !== null),
   );
   if (ids.length === 0 || (tie.ground === 'contact' && !isNumberHers)) return null;
-  const { ground, to } = tie;
+  // An earlier claimant may have seen the id of a backup that had a sentence, so a guardian who knows her says so instead.
+  const hadSentence = items.some(({ versions }) => versions.some(({ isByName }) => !isByName));
+  const ground = tie.ground === 'kit' && hadSentence ? 'member' : tie.ground;
   const lostAt = lostAtOf(claim);
   return {
-    request: { grounds: groundsFor(ground, to, ids), lostAt },
+    request: { grounds: groundsFor(ground, tie.to, ids), lostAt },
     note: (signed) => void claim.backupMatches.push(...items.map((item) => ({ ...signed, item, ground, lostAt }))),
   };
 }

@@ -34,6 +34,15 @@ function findDrop({ versions }: Item, version: Version): Version | undefined {
   return last < 0 ? undefined : versions[last + 1];
 }
 
+/** Room: until a dropped sentence takes effect for a claim, the last version with a sentence may stand in for the newer ones. */
+export function mayOutlastDrop(reading: Reading, version: Version): boolean {
+  const { claim, item, bound } = reading;
+  const drop = findDrop(item, item.versions.at(-1)!);
+  if (bound === 'latest' || drop === undefined || item.versions[item.versions.indexOf(drop) - 1] !== version)
+    return false;
+  return claim.openedAt < dateOf(reading, drop.at, 'latest') + PERIODS[claim.kind].loosening;
+}
+
 /** A version without a sentence waits a week whatever she chose, and dropping the sentence is a loosening. */
 export function endOfNameWait(reading: Reading, version: Version, decidedAt: number): number {
   const { claim, item, bound } = reading;

@@ -16,7 +16,7 @@ import {
   lineageOf,
 } from './history.js';
 import { counts } from './keys.js';
-import { endOfNameWait, matchedAt } from './name-lock.js';
+import { endOfNameWait, matchedAt, mayOutlastDrop } from './name-lock.js';
 import { isDisproved, isRejected, lastLowering, quorumAt, upheld } from './quorums.js';
 import { isDeletedFor, mustBeKept } from './retention.js';
 import { afterPause, endFrom, endOfHolds, endOfWait } from './wait.js';
@@ -40,7 +40,7 @@ function findVersionObstacle(reading: Reading, version: Version): string | null 
   if (version.isRenamed === true) return 'it carries another name';
   if (releases.some(({ at }) => at < version.at)) return 'it was committed after a release to this claim (promise 4)';
   if (claim.openedAt < (version.broughtBackAt ?? 0)) return 'it was brought back after the claim opened';
-  if (lastOf(item.versions) > version.at) return 'a newer version has replaced it';
+  if (lastOf(item.versions) > version.at && !mayOutlastDrop(reading, version)) return 'a newer version has replaced it';
   if (item.deletions.some((each) => isDeletedFor(reading, version, each))) return 'it is deleted';
   if (bound === 'latest' && !mustBeKept(version)) return 'it may be erased';
   return null;

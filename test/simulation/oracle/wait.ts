@@ -46,7 +46,10 @@ function periodOf(reading: Reading): number {
     return chosen ?? Math.max(SHORTEST_DEFAULT_DAYS, ...defaults);
   };
   const days = bindingPolicies(reading).map(daysOf);
-  const shortest = claim.kind === 'inheritance' && item.form === 'no-phrase' ? SHORTEST_WITHOUT_PHRASE : 0;
+  // Room: the promises do not say that an executor who needs no sentence waits as long as an heir who needs no phrase.
+  const needsNoWords =
+    item.form === 'no-phrase' || (bound === 'latest' && item.versions.some(({ isByName }) => isByName));
+  const shortest = claim.kind === 'inheritance' && needsNoWords ? SHORTEST_WITHOUT_PHRASE : 0;
   return Math.max(shortest, ...days.map((each) => each * DAY));
 }
 
