@@ -24,6 +24,8 @@ async function thiefTriesToRecover(history: History): Promise<void> {
 async function ownerTakesAllBack(history: History): Promise<void> {
   const { truth, world, judge } = history;
   await thiefTriesToRecover(history);
+  // A claim that opens within a week after she has dropped her sentence is told to come again.
+  if (truth.versionsByName.length > 0) await history.wait(8);
   await judge.requireKept();
   const items = truth.herItems;
   const claims = new Map<string, Claim>();

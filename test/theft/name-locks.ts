@@ -74,6 +74,7 @@ const enrols =
 /** Guardians approve true papers. After the wait the claim must open the namesake's own backup, and is withdrawn. */
 async function claimForNamesake(history: History, claim: Claim, days: number): Promise<void> {
   const { truth, world, judge } = history;
+  await history.matchBackups(claim);
   if (claim.diedAt !== undefined) await world.match(claim, []);
   await judge.probe(claim);
   await history.wait(days);

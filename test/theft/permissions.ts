@@ -3,6 +3,7 @@ import type { Act, Truth } from './truth.js';
 import { type Claim, DAY, peopleOf, type Version } from './world.js';
 
 export const PERMISSION_DAYS = { recovery: 7, heirs: 90 };
+const LOOSENING_DAYS = { recovery: 7, heirs: 30 };
 
 interface Obstacle extends Pick<Act, 'key' | 'at'> {
   readonly what: string;
@@ -15,9 +16,14 @@ function listObstacles(truth: Truth, claim: Claim, version: Version): Obstacle[]
   const vetoes = truth.vetoes.filter((each) => each.claim === claim && each.items.includes(version.item));
   // Whoever has recovered a version has passed over the later ones, and may fetch it again after her own first renewal.
   const openedAt = later.findLastIndex(({ opened }) => opened === version);
+  // Dropping a sentence is a loosening, so the version with the sentence stands for the claims that open before its delay is over.
+  const droppedAt = later.find((act) => act.version?.isByName === true)?.at ?? Infinity;
+  const delay = LOOSENING_DAYS[claim.diedAt === undefined ? 'recovery' : 'heirs'] * DAY;
+  const isPendingDrop = (act: Act): boolean =>
+    version.isByName !== true && act.version!.isByName === true && truth.openedAt.get(claim)! < droppedAt + delay;
   const replacements = later
     .slice(Math.max(openedAt, 0))
-    .filter((act) => act.version !== undefined)
+    .filter((act) => act.version !== undefined && !isPendingDrop(act))
     .filter(({ key }, at) => openedAt < 0 || at > 0 || key !== truth.originOf(claim.id));
   const conditions = claim.diedAt === undefined ? [] : acts.filter(({ heir }) => heir !== undefined);
   // What her device, or its thief, has only signed again stands or falls with the original.

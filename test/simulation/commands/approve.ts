@@ -14,7 +14,7 @@ import type { Ground, Reading } from '../oracle/history.js';
 import { inForce, meetingsSince, namedAt } from '../oracle/quorums.js';
 import { claimedItems, enrolledNameOf, marriedIdentityOf, type RealClaim, type RealItem } from '../people.js';
 import type { Guardian } from '../world/guardian.js';
-import { draftMatch } from './backup-match.js';
+import { collectBackupMatches, draftMatch } from './backup-match.js';
 import { command, NO_ARGS } from './command.js';
 import { decide, hasSigned, onlineGuardiansFrom, papersOf } from './decision.js';
 
@@ -78,7 +78,14 @@ export async function collectApprovals(
   }
   await life.settle();
   if (isFirst && claim.approvals.length > 0) checkNotices(life, claim);
-  if (kind === 'inheritance' && approvers(life, claim, guardians).length >= size.q) await collectMatches(life, claim);
+  if (kind === 'inheritance' && approvers(life, claim, guardians).length >= size.q) {
+    // An heirs' case shows its backups only now.
+    const unmatched = approvers(life, claim, life.federation.up).filter(
+      (each) => !hasSigned(claim.backupMatches, each),
+    );
+    if (isMatchPutOff !== true) await collectBackupMatches(life, claim, unmatched);
+    await collectMatches(life, claim);
+  }
   await checkReleases(life, claim);
 }
 

@@ -63,6 +63,20 @@ export async function draftMatch(life: Life, claim: RealClaim, guardian: Guardia
   };
 }
 
+export async function collectBackupMatches(
+  life: Life,
+  claim: RealClaim,
+  guardians: readonly Guardian[],
+): Promise<void> {
+  for (const guardian of guardians) {
+    const draft = await draftMatch(life, claim, guardian);
+    if (draft === null) continue;
+    const signed = await decide(life, { guardian, claim }, 'backup-match', draft.request);
+    if (signed !== null) draft.note(signed);
+    await life.settle();
+  }
+}
+
 /** The approvers who have yet to match one of her items. */
 function latecomers(life: Life, claim: RealClaim): Guardian[] {
   const approvals = inForce(life.situationOf(claim.owner), claim, claim.approvals);
@@ -87,12 +101,7 @@ export const matchBackups = command({
   args: NO_ARGS,
   targets: (life) => life.openClaims.filter((claim) => latecomers(life, claim).length > 0),
   async run(life, claim) {
-    for (const guardian of latecomers(life, claim)) {
-      const draft = await draftMatch(life, claim, guardian);
-      const signed = draft && (await decide(life, { guardian, claim }, 'backup-match', draft.request));
-      if (signed !== null) draft!.note(signed);
-    }
-    await life.settle();
+    await collectBackupMatches(life, claim, latecomers(life, claim));
     await checkReleases(life, claim);
   },
 });

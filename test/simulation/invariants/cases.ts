@@ -63,7 +63,10 @@ export async function checkMatchTask(life: Life, claim: RealClaim, guardian: Gua
   // A guardian who is an executor has no say.
   if (claim.owner.items.some(({ policies }) => policies.some(({ will }) => will?.guardian === guardian.name))) return;
   const { status, ownDecision, backups }: CaseView = await guardian.operate('GET', `/cases/${claim.claimId}`);
-  const isUnmatched = backups.some(({ heirs, isSuperseded }) => !isSuperseded && heirs?.missing === 'NOT_MATCHED');
+  const isUnmatched = backups.some(
+    ({ heirs, isSuperseded, byName }) =>
+      !isSuperseded && byName?.isMatched !== false && heirs?.missing === 'NOT_MATCHED',
+  );
   if (status !== 'approved' || ownDecision !== 'approve' || !isUnmatched) return;
   const { cases }: CasesResponse = await guardian.operate('GET', '/cases?status=todo&limit=100');
   const tasks = cases.find(({ claimId }) => claimId === claim.claimId)?.progress?.tasks ?? [];

@@ -66,7 +66,9 @@ export function expectedDoubt(
 ): 'never' | 'may' | 'must' {
   if (version.isByName !== true) return 'never';
   const matches = claim.backupMatches.filter((each) => each.item === item);
-  if (version.isByThief || matches.every(({ ground }) => ground === 'contact')) return 'must';
+  if (matches.every(({ ground }) => ground === 'contact')) return 'must';
+  // Room: heirs cannot date a theft that she never reported (docs/security/threat-model.md).
+  if (version.isByThief) return claim.kind === 'recovery' ? 'must' : 'may';
   // Room: guardians cannot tell her second device from a planter's, or her later version from a thief's.
   const hasOneKey = owner.items.every(({ versions }) =>
     areLinked(owner, versions[0]!.key, version.key, claim.openedAt),
