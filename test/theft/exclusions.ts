@@ -126,7 +126,7 @@ export const STATEMENTS: Record<string, Readonly<Record<string, Coverage>>> = {
     others: 'Another owner’s veto stops only his own items, which the simulation checks.',
   },
   claim: {
-    owner: ['she recovers'],
+    owner: ['she recovers', 'she claims, and waits'],
     thief: EVERY_ENDING,
     others: ['Cara claims', 'Cara continues her claim', 'Ben continues Cara’s claim'],
   },

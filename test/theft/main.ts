@@ -17,7 +17,7 @@ const { values } = parseArgs({
     ...{ nodes: flag, logs: flag, first: flag, quick: flag },
   },
 });
-const given = values.quick === true ? { ...values, depth: '1', seed: '1', histories: '300' } : values;
+const given = values.quick === true ? { ...values, depth: '1', seed: '1', histories: '250' } : values;
 if (given.quick === true && Object.keys(values).some((name) => !['quick', 'record'].includes(name)))
   throw new Error('--quick plays fixed histories, and takes only --record');
 

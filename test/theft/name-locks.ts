@@ -124,6 +124,10 @@ export const NAME_LOCK_EVENTS: Record<string, Event> = {
         await openDoubted(history, claim, version);
     };
   },
+  'she claims, and waits': (history) =>
+    history.isAlive && history.claims.length === 0 && history.truth.versionsByName.length > 0
+      ? () => history.herClaim()
+      : null,
   'her namesake enrols': enrols('Namesake', NAMESAKES, 'Notary'),
   'her namesake claims': (history) =>
     isUnclaimed(history) ? async () => claimForNamesake(history, await history.open('Namesake', ['present']), 8) : null,

@@ -17,7 +17,9 @@ function listObstacles(truth: Truth, claim: Claim, version: Version): Obstacle[]
   // Whoever has recovered a version has passed over the later ones, and may fetch it again after her own first renewal.
   const openedAt = later.findLastIndex(({ opened }) => opened === version);
   // Dropping a sentence is a loosening, so the version with the sentence stands for the claims that open before its delay is over.
-  const droppedAt = later.find((act) => act.version?.isByName === true)?.at ?? Infinity;
+  // A report says that a drop was not hers, so the delay then runs from the next version without a sentence.
+  const drops = later.filter((act) => act.version?.isByName === true);
+  const droppedAt = (drops.find((act) => truth.reportsCovering(act).length === 0) ?? drops[0])?.at ?? Infinity;
   const delay = LOOSENING_DAYS[claim.diedAt === undefined ? 'recovery' : 'heirs'] * DAY;
   const isPendingDrop = (act: Act): boolean =>
     version.isByName !== true && act.version!.isByName === true && truth.openedAt.get(claim)! < droppedAt + delay;

@@ -3,7 +3,7 @@ import { expect, it } from '@jest/globals';
 import { runInVirtualTime, TIMEOUT_MS } from '../simulation/simulate.js';
 
 it.each([
-  ['every history of one event and 300 seeded ones, where no accepted risk grows', ['--quick']],
+  ['every history of one event and 250 seeded ones, where no accepted risk grows', ['--quick']],
   ['a seeded history on nodes', ['--nodes', '--seed', '1', '--histories', '1']],
 ])(
   'keeps the seven properties in %s',

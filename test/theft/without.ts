@@ -31,6 +31,7 @@ export const REMOVALS: Record<string, readonly [file: string, name: string, repl
     '(claim) => kept({ ...claim, heirs: claim.heirs && { continues: claim.heirs.continues && { ...claim.heirs.continues, isSamePerson: true } } })',
   ],
   match: ['by-name/backup-match', 'ballotsFor', '(_, claim) => claim.ballots'],
+  week: ['recovery-version', 'shortestDelayOf', '() => 0'],
   'contact-only': ['by-name/doubts', 'restsOnContactOnly', '() => false'],
   'after-loss': ['by-name/doubts', 'isAfterLoss', '() => false'],
 };
