@@ -2,7 +2,7 @@
 import { dayOf, type Life } from '../life.js';
 import { DAY, type Kind, lastOf, MARGIN } from '../oracle/history.js';
 import { hasReached, isTrueNews, type News, type Step } from '../oracle/truth.js';
-import { heirsAddressOf, mailPrefixOf, type RealClaim, type RealItem, targetsOf } from '../people.js';
+import { fits, heirsAddressOf, mailPrefixOf, type RealClaim, type RealItem, targetsOf } from '../people.js';
 import type { Mail } from '../world/network.js';
 
 const SUBJECTS: readonly (readonly [string, Kind, News])[] = [
@@ -61,6 +61,8 @@ function isTrue(life: Life, { from, to, subject, at, isCutOff }: Mail): boolean 
   const restoredAt = guardian?.wasRestored === true ? [guardian.heldSince] : [];
   if (isCutOff || [...gaps.map((gap) => gap.to), ...restoredAt].some((end) => Math.abs(at - end) < MARGIN)) return true;
   const situation = { ...life.situationOf(owner), now: at };
+  // The oracle has no date for somebody else's backup.
+  if (claim !== undefined && READY.test(subject) && owner.lookalikes.some((each) => fits(claim, each))) return true;
   if (claim !== undefined)
     return STEPS.every(([text, step]) => !text.test(subject) || hasReached(situation, claim, step));
   const [, kind, news] = SUBJECTS.find(([text]) => subject.includes(text)) ?? [];
