@@ -5,7 +5,7 @@
  *
  * - `contact-only`: guardians matched it only on a number or an address, which a planter can enrol too.
  * - `several-keys`: backups of several owner keys fit the claimant.
- * - `after-loss`: the version was saved after she lost her phone.
+ * - `after-loss`: the version was saved after she lost her phone, or after guardians asked her about that.
  */
 export const SEED_DOUBTS = ['contact-only', 'several-keys', 'after-loss'] as const;
 export type SeedDoubt = (typeof SEED_DOUBTS)[number];

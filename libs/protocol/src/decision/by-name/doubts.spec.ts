@@ -43,6 +43,14 @@ describe('doubts', () => {
     expect(claim.version('a1')).toMatchObject({ isClaimable: true, state: { status: 'releasable' } });
   });
 
+  it('fall on a version from after the match, although she still had her phone then', () => {
+    const story = enrolled().wait(1).renew('a');
+    const claim = story.claim().approve().matchBackup('a');
+    expect(doubtOf(claim, 'a2')).toBeNull();
+    story.wait(1).renew('a');
+    expect(doubtOf(claim, 'a3')).toBe('after-loss');
+  });
+
   it('outlast the claim, unless she renews what it took over', () => {
     const story = enrolled().wait(1).recover('a', 'new').wait(1);
     expect(doubtOf(story.claim().approve().matchBackup('a'))).toBe('several-keys');

@@ -34,8 +34,8 @@ function restsOnContactOnly({ backupId }: ClaimedVersion, claim: ClaimRecord): b
 
 /** Whoever has her phone can replace the seed. If she still had it at a meeting, it may have been stolen on her way home. */
 function isAfterLoss(version: ClaimedVersion): boolean {
-  const metAt = earliest(...(version.byName?.matches ?? []).map(({ issuedAt }) => issuedAt));
-  return version.isSuspect || isMadeSince(version, earliest(findLostAt(version), metAt));
+  const afterMeetings = (version.byName?.matches ?? []).map(({ issuedAt }) => issuedAt + 1);
+  return version.isSuspect || isMadeSince(version, earliest(findLostAt(version), ...afterMeetings));
 }
 
 /** The earliest date counts, so that no guardian can hide a later version. */
