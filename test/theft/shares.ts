@@ -8,11 +8,11 @@ export interface Sample {
 
 /** From `--quick`. A new event changes its histories, so copy the counts again then, and whenever one falls. */
 export const QUICK: Sample = {
-  histories: 581,
+  histories: 679,
   risks: {
-    'nobody reported the theft while she lived': 95,
-    'guardians signed too late a date': 5,
-    'her last choice cannot be told from the thief’s': 6,
+    'nobody reported the theft while she lived': 115,
+    'guardians signed too late a date': 11,
+    'her last choice cannot be told from the thief’s': 2,
   },
 };
 
