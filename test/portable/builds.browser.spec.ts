@@ -83,6 +83,18 @@ describeWith(['hermes', 'qjs', 'jsc'], 'the builds of the client', () => {
     SLOW_MS,
   );
 
+  it.each(['Hermes', 'QuickJS', 'JavaScriptCore', 'Chromium'])(
+    'read a typed phone number on %s, for a backup by name',
+    async (build) => {
+      const [device, identity] = [await newDevice(build), newIdentity()];
+      const request = { wallet, invite, identity, lock: 'name', contact: '\u202A०७१२ ३४५६७८', country: 'KE' };
+      const { consent } = await device.call('fetchGuardianWarning', request);
+      const { backupId } = await device.call('protectWallet', { ...request, consent });
+      expect((await device.call('readPolicy', backupId)).plan.owner.contact).toBe('+254712345678');
+    },
+    SLOW_MS,
+  );
+
   it(
     'take two wallets on Hermes through a crash, a reshare, an update, a veto and a restore',
     async () => {

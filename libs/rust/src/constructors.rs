@@ -24,7 +24,19 @@ impl IdentityInput {
 }
 
 impl ProtectWalletRequest {
-    /// Makes a first backup, or updates the one that the wallet has. Also set `mail`, or no mail warns her of a claim.
+    /// Makes a first backup that is locked by her name. `contact` is her phone number as she types it, or her mail address.
+    /// Also set `is_new_seed` if that is true, and the `consent` of any [`Client::fetch_guardian_warning`].
+    pub fn by_name(
+        wallet: FedimintWallet,
+        invite: impl Into<Invite>,
+        identity: IdentityInput,
+        contact: impl Into<String>,
+    ) -> Self {
+        let (invite, identity, contact) = (Some(invite.into()), Some(identity), Some(contact.into()));
+        Self { wallet, invite, identity, contact, lock: Some(Lock::Name), ..Default::default() }
+    }
+
+    /// Makes a first backup with a sentence, or updates the one that the wallet has. Also set `mail`, or no mail warns her of a claim.
     pub fn new(
         wallet: FedimintWallet,
         invite: impl Into<Invite>,
@@ -41,7 +53,7 @@ impl ProtectWalletRequest {
 }
 
 impl RestoreWalletRequest {
-    /// Opens or continues the claim for this identity. Set `memorable` at the latest when the restore is `Ready`.
+    /// Opens or continues the claim for this identity. Set `memorable` if the restore is `Ready`.
     pub fn new(app: impl Into<String>, invite: impl Into<Invite>, identity: IdentityInput) -> Self {
         Self { app: app.into(), invite: Some(invite.into()), identity: Some(identity), ..Default::default() }
     }

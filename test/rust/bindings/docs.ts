@@ -181,6 +181,7 @@ const DOCS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   },
   SecretToEnrol: { bytes: 'The secret itself.' },
   SeedDoubt: {
+    '': 'Why a backup that is locked by a name may hold a seed that someone else chose.',
     'after-loss': 'It was saved after she lost her phone.',
     'contact-only': 'Guardians matched it only on a number or an address, which a planter can enrol too.',
     'several-keys': 'Backups of several owner keys fit the claimant.',
@@ -219,6 +220,7 @@ const DOCS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     healthy: 'How many proved that they do.',
     invites: 'The invites that the backup lacks.',
     subject: 'What the backup lacks.',
+    isLockedByName: 'Set if it needs no memorable information.',
     isLost: 'Set if so many guardians report its loss that the rest cannot restore it.',
     isRecoverable: 'Whether enough guardians proved it for a recovery.',
     isWaiting: 'Whether it only waits for guardians, so that a later `checkWallets` finishes it.',

@@ -78,11 +78,11 @@ export const guardiansUnconfirmed = (): InputError =>
  */
 export async function fetchGuardianWarning(
   context: ClientContext,
-  given: ProtectWalletRequest,
+  request: ProtectWalletRequest,
 ): Promise<GuardianWarning | null> {
   await cryptoReady();
-  const request = { ...given, wallet: canonicalWallet(given.wallet) };
-  const { wallet, lock, insteadOf, mayMakeNewKey } = request;
+  const wallet = canonicalWallet(request.wallet);
+  const { lock, insteadOf, mayMakeNewKey } = request;
   const state = await readState(context);
   const held = findWalletBackup(state, wallet);
   const warn = (guardians: FederationGuardians, reason: Reason): GuardianWarning => ({
@@ -94,7 +94,7 @@ export async function fetchGuardianWarning(
     if (!hasNameLock(held.version) || !hasFurtherFederation(held, wallet)) return null;
     return warn(await joinedGuardians(context, held.version.federationId), 'other-federation');
   }
-  const reason = lock === 'name' ? findReasonToAsk(state, request) : null;
+  const reason = lock === 'name' ? findReasonToAsk(state, { ...request, wallet }) : null;
   return reason && warn(await guardiansOfNew(context, request, held?.version), reason);
 }
 

@@ -5,14 +5,16 @@ import { isDoubted } from '../owner/doubted.js';
 import { isUnattendedVersion } from '../owner/enrolment/stored-enrolment.js';
 import { isSameBackup } from '../owner/same-backup.js';
 import { hasNameLock } from '../owner/version-locks.js';
+import { isGone } from './gone-notices.js';
 import { findWalletBackup, isUpToDate } from './held-wallet.js';
 import type { WalletNotice } from './notices.js';
 import { codeOf, type Exclusively } from './pending-work.js';
 import { protectInTurn } from './protect-wallet.js';
 import { PutOffError, type PutOffReason } from './update-by-name.js';
 
-/** After these, the backup is no longer this device's to change, or needs its owner first. */
-const NEEDS_OWNER: readonly string[] = ['taken-over', 'deleted', 'replaced', 'overridden', 'choose-conditions'];
+/** As with a backup that is gone, only the owner decides what follows these. */
+const NEEDS_OWNER: readonly string[] = ['replaced', 'overridden', 'choose-conditions'];
+const needsOwner = (notice: WalletNotice): boolean => NEEDS_OWNER.includes(notice.type) || isGone(notice);
 
 /** The notices that already show why an update must wait, so that a warning of a claim waits for no further request. */
 const REASONS: Readonly<Partial<Record<WalletNotice['type'], PutOffReason>>> = {
@@ -40,8 +42,7 @@ export async function keepCurrent(
     const { federationId, backupId } = held.version;
     const pending = state.enrolments.find((each) => isSameBackup(each, held.version));
     if (pending === undefined ? isUpToDate(held) : !isUnattendedVersion(pending)) continue;
-    if (found.some((each) => 'backupId' in each && each.backupId === backupId && NEEDS_OWNER.includes(each.type)))
-      continue;
+    if (found.some((each) => 'backupId' in each && each.backupId === backupId && needsOwner(each))) continue;
     const [known] = found.flatMap((each) =>
       'federationId' in each && each.federationId === federationId ? (REASONS[each.type] ?? []) : [],
     );

@@ -73,7 +73,7 @@ type BackupNotice =
   /** Neither a mail nor a guardian's message would warn her of a claim. */
   | { type: 'no-warning'; reason: 'no-address' | 'no-sender' }
   /** An interrupted backup or update. Unless it `isWaiting` for guardians, it needs `protectWallet`. */
-  | { type: 'pending'; isWaiting: boolean; code: string | null }
+  | { type: 'pending'; isWaiting: boolean; code: string | null; isLockedByName?: true }
   /** The backup of `wallets[wallet]` needs `protectWallet`. It lacks `invites`; null if the device cannot tell which. */
   | {
       type: 'outdated';

@@ -1,5 +1,5 @@
 /** Opens the backups of a restore, and takes over those of this app. */
-import { mergeFedimintInvites, type BackupSecret } from '@wardkeep/protocol/internal';
+import { backupIdField, mergeFedimintInvites, type BackupSecret } from '@wardkeep/protocol/internal';
 import { claimStatus, type ClaimStatusReport } from '../claimant/claim-status.js';
 import { getStoredClaim } from '../claimant/claim/claim-session.js';
 import { recoverReviewed, type Recovered } from '../claimant/recover.js';
@@ -85,7 +85,9 @@ export async function openWallets(
     status: 'restored',
     wallets: trusted.flatMap(({ item, wallets }) => wallets.map((wallet) => ({ ...item, ...wallet }))),
     doubted: read.flatMap(({ item, doubt, wallets: walletsToSweep, secrets }) =>
-      doubt === undefined ? [] : [{ ...item, doubt, walletsToSweep, secrets }],
+      doubt === undefined
+        ? []
+        : [{ ...item, backupId: backupIdField.parse(item.backupId), doubt, walletsToSweep, secrets }],
     ),
     others: trusted.flatMap(({ item, secrets }) => (secrets.length === 0 ? [] : [{ ...item, secrets }])),
     remaining: report && countRemaining(await getStoredClaim(context, claimId), report, shown),

@@ -18,6 +18,7 @@ import { findObstacle, isUnattendedVersion } from '../owner/enrolment/stored-enr
 import { finishesByItself, isRecent } from '../owner/finish-enrolments.js';
 import { isSamePerson } from '../owner/life-events/same-person.js';
 import { resumeEnrolment } from '../owner/resume-enrolment.js';
+import { hasNameLock } from '../owner/version-locks.js';
 import { finishSwept } from './doubted-backups.js';
 import { findHeld } from './held-wallet.js';
 import type { WalletNotice } from './notices.js';
@@ -48,8 +49,16 @@ export async function finishPending(context: ClientContext, exclusively: Exclusi
       if (isDue && (await isPending())) await resumeEnrolment(context, backupId, { isUnattended: true });
       return null;
     }).catch(codeOf);
-    const isWaiting = isPassingCode(code) || code === 'STATE_BUSY';
-    if (await isPending()) notices.push({ type: 'pending', federationId, backupId, isWaiting, code });
+    const isWaiting = isPassingCode(code) || code === 'STATE_BUSY' || code === 'UPDATE_PUT_OFF';
+    if (await isPending())
+      notices.push({
+        type: 'pending',
+        federationId,
+        backupId,
+        isWaiting,
+        code,
+        ...(hasNameLock(pending) && { isLockedByName: true }),
+      });
   }
   return notices;
 }

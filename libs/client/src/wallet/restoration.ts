@@ -1,6 +1,7 @@
 /** The request and results of `restoreWallet`. */
 import type {
   AwaitedGuardians,
+  BackupId,
   BackupSecret,
   ClosedStatus,
   FedimintWallet,
@@ -67,6 +68,7 @@ export interface RestoredWallet extends OpenedItem, Pick<FedimintWallet, 'mnemon
  * with them. Back up a new seed, move the funds there, and call `answerDoubt`. Until then, each restore returns it again.
  */
 export interface DoubtedBackup extends OpenedItem {
+  readonly backupId: BackupId;
   /** Why it may not be hers. */
   readonly doubt: SeedDoubt;
   /** Their invites are as doubtful as their words. The new seed joins only federations that the user names or confirms. */

@@ -4,6 +4,7 @@ import { restoreStepOf } from './restore-step.js';
 
 const NOW = 1_000_000;
 const item = (status: string, more = {}) => ({ backupId: 'a', madeBy: 'her', status, releasableAt: NOW + 5, ...more });
+const doubted = { doubt: 'contact-only' };
 const saved = item('restored', { isFinished: true });
 
 it.each<[string, object, object]>([
@@ -56,6 +57,26 @@ it.each<[string, object, object]>([
     report,
     { status: 'waiting', releasableAt: NOW + 8, isDisputed: true },
   ]),
+  ['waits for a match', { hasUnmatched: true }, { status: 'waiting', releasableAt: null }],
+  ['finishes beside a namesake’s backup', { items: [saved], hasUnmatched: true }, { reason: 'finished' }],
+  [
+    'needs no choice among doubted backups',
+    { items: [item('ready', doubted), item('ready', { ...doubted, backupId: 'b', madeBy: 'him' })] },
+    { status: 'ready' },
+  ],
+  [
+    'offers her own backup before one that she has yet to sweep',
+    {
+      items: [item('restored', { ...doubted, backupId: 'b' }), item('ready')],
+      backups: [{ backupId: 'b' }, { backupId: 'a' }],
+    },
+    { status: 'ready', backups: [{ backupId: 'a' }, { backupId: 'b' }] },
+  ],
+  [
+    'sweeps no planted backup unasked while hers waits',
+    { items: [item('ready', { ...doubted, madeBy: 'him' }), item('waiting')] },
+    { status: 'choose' },
+  ],
   ['stops without guesses', { items: [item('locked')] }, { reason: 'locked' }],
   ['says why a backup is unavailable', { unavailable: [{ reason: 'damaged' }] }, { reason: 'damaged' }],
   ['leaves a deleted backup to the user', { items: [item('ready', { deletedAt: 1 })] }, { status: 'choose' }],

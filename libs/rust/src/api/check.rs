@@ -8,6 +8,9 @@ impl Client {
     /// whenever the app starts or returns to the foreground: a claim may wait only days, so a check-up is always
     /// due. Do not block the app on it, because silent guardians take a while to time out.
     ///
+    /// It also updates a backup that is locked by a name, at most once a week, and never during a claim or a death
+    /// notice. That is signed as unattended, and is no sign of life.
+    ///
     /// Offline, it returns what the device knows and an `unchecked` notice. It signs no veto or check-in.
     ///
     /// # Errors
@@ -56,6 +59,18 @@ pub enum ClaimKind {
     Recovery,
 }
 
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+#[serde(rename_all = "kebab-case")]
+pub enum SeedDoubt {
+    /// It was saved after she lost her phone.
+    AfterLoss,
+    /// Guardians matched it only on a number or an address, which a planter can enrol too.
+    ContactOnly,
+    /// Backups of several owner keys fit the claimant.
+    SeveralKeys,
+}
+
 /// What an item lacks after a change to another item of its owner.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
@@ -82,6 +97,23 @@ pub enum NoWarningReason {
     NoAddress,
     /// No guardian that responded sends mail.
     NoSender,
+}
+
+/// Why an update that the owner has not asked for must wait.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+#[serde(rename_all = "kebab-case")]
+pub enum PutOffReason {
+    /// Guardians have yet to confirm a request of the owner.
+    ActPending,
+    /// Someone claims the backup, or has opened it.
+    Claim,
+    /// The owner's death has been reported.
+    DeathNotice,
+    /// The wallet has updated the backup within the last 7 days.
+    TooSoon,
+    /// A guardian could not be reached.
+    Unreachable,
 }
 
 /// What a signed act does.
@@ -238,7 +270,7 @@ pub enum WalletNotice {
         /// The Wardkeep federation, not a Fedimint one.
         federation_id: String,
     },
-    /// No mail would warn her of a claim.
+    /// Neither a mail nor a guardian's message would warn her of a claim.
     #[non_exhaustive]
     NoWarning {
         /// Identifies the backup or will, in all its versions.
@@ -258,6 +290,9 @@ pub enum WalletNotice {
         federation_id: String,
         /// The invites that the backup lacks.
         invites: Option<Vec<Secret>>,
+        /// Set if it needs no memorable information. Show any `fetch_guardian_warning`, and pass its `consent`.
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        is_locked_by_name: bool,
         /// Whether the update needs the `phrase` for heirs.
         needs_phrase: bool,
         /// The position of the wallet among those given to `check_wallets`.
@@ -284,8 +319,24 @@ pub enum WalletNotice {
         code: Option<ErrorCode>,
         /// The Wardkeep federation, not a Fedimint one.
         federation_id: String,
+        /// Set if it needs no memorable information.
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        is_locked_by_name: bool,
         /// Whether it only waits for guardians, so that a later `check_wallets` finishes it.
         is_waiting: bool,
+    },
+    /// The backup of `wallets[wallet]` is out of date, and a later `check_wallets` updates it. The earlier version
+    /// still opens.
+    #[non_exhaustive]
+    PutOff {
+        /// Identifies the backup or will, in all its versions.
+        backup_id: String,
+        /// What it waits for.
+        cause: PutOffReason,
+        /// The Wardkeep federation, not a Fedimint one.
+        federation_id: String,
+        /// The position of the wallet among those given to `check_wallets`.
+        wallet: usize,
     },
     /// Another device now owns the backup, or has opened it. Unless that was the user, she should move her funds.
     /// `released` stands until `answer_release`.
@@ -320,6 +371,20 @@ pub enum WalletNotice {
         claim_id: String,
         /// The Wardkeep federation, not a Fedimint one.
         federation_id: String,
+    },
+    /// Someone else may know the seeds of this restored backup. Get them from `restore_wallet`, move their funds,
+    /// and call `answer_doubt`. If it has a `wallet`, the app uses such a seed as its own, and must stop.
+    #[non_exhaustive]
+    SweepUnfinished {
+        /// Identifies the backup or will, in all its versions.
+        backup_id: String,
+        /// Why it may not be hers.
+        doubt: SeedDoubt,
+        /// The Wardkeep federation, not a Fedimint one.
+        federation_id: String,
+        /// The position of the wallet among those given to `check_wallets`.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        wallet: Option<usize>,
     },
     /// Another device now owns the backup, or has opened it. Unless that was the user, she should move her funds.
     /// `released` stands until `answer_release`.

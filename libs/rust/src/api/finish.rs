@@ -4,6 +4,19 @@ use crate::*;
 use serde::{Deserialize, Serialize};
 
 impl Client {
+    /// Records the owner's answer about a backup that `recover` returned with a `doubt`. Enrol her new seed with
+    /// `enrol` first: it needs no invite. The call can be repeated.
+    ///
+    /// # Errors
+    ///
+    /// Besides [those of every call](Client#errors), these are likely:
+    ///
+    /// - [`ErrorCode::InputInvalid`]: An argument is invalid.
+    /// - [`ErrorCode::NotEnrolled`]: The device has no such backup, owner key or pending enrolment.
+    pub async fn answer_doubt(&self, backup_id: &str, answer: &DoubtAnswer) -> Result<(), Error> {
+        self.call("answerDoubt", (backup_id, answer,)).await
+    }
+
     /// Takes over a `ready` will whose deletion an override has voided. That cancels the deletion, so its heirs
     /// can inherit it again: ask the user first.
     ///
@@ -66,6 +79,17 @@ impl Client {
     pub async fn drop_claim(&self, claim_id: &str) -> Result<(), Error> {
         self.call("dropClaim", (claim_id,)).await
     }
+}
+
+/// The owner's answer about a doubted backup.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+#[serde(rename_all = "kebab-case")]
+pub enum DoubtAnswer {
+    /// Its funds are in a new wallet, so the backup is closed.
+    Moved,
+    /// It is someone else's, and stays open to them.
+    NotMine,
 }
 
 /// Input to `restore_deleted_will`.

@@ -8,9 +8,10 @@ impl Client {
     /// If it succeeds, guardians have confirmed that they hold this wallet for this device, and any `memorable`
     /// that was given opens it.
     ///
-    /// The first call enrols, so have the user type the memorable information twice. Later calls rehearse it,
-    /// which mails her, and then update that backup with the same guardians, conditions and heirs. Another
-    /// mnemonic, app or wallet number gets a backup of its own.
+    /// The first call enrols, with `lock: 'name'` or with memorable information, which the user types twice. Later
+    /// calls update that backup with the same lock, guardians, conditions and heirs. They rehearse any memorable
+    /// information, which mails her. Without `consent`, an update by name is signed as unattended, and is no sign
+    /// of life. Another mnemonic, app or wallet number gets a backup of its own.
     ///
     /// # Errors
     ///
@@ -27,6 +28,10 @@ impl Client {
     ///   Choose your own conditions, or your own version.
     /// - [`ErrorCode::FedimintWalletInvalid`]: A Fedimint wallet's mnemonic, invite, app or wallet number is
     ///   invalid, or its text is malformed.
+    /// - [`ErrorCode::GroundMissing`]: A backup that is locked by a name needs a phone number with its country code,
+    ///   a mail address, a slip or a saved kit.
+    /// - [`ErrorCode::GuardiansUnconfirmed`]: The guardians could take money that the user has not agreed to trust
+    ///   them with. Show `fetch_guardian_warning`.
     /// - [`ErrorCode::IdentityDateInvalid`]: The date of birth is not a real date from 1850-01-01 on.
     /// - [`ErrorCode::IdentityMalformed`]: A name is missing, too long or has invalid characters, or a lookup id has
     ///   the wrong length.
@@ -47,10 +52,35 @@ impl Client {
     /// - [`ErrorCode::PhraseUnconfirmed`]: The backup has a phrase for heirs, and the same phrase was not given.
     /// - [`ErrorCode::ScriptNotSupported`]: A name mixes scripts or has no transliteration. Enter the passport's
     ///   Latin line.
+    /// - [`ErrorCode::SeedDoubted`]: Someone else may have chosen this backup's seeds. Open it only to move its
+    ///   funds, and enrol the new seed as a new backup.
     /// - [`ErrorCode::TooFewGuardians`]: Too few guardians responded successfully.
+    /// - [`ErrorCode::UpdatePutOff`]: An unattended update was not made, because of a claim, a death notice or a
+    ///   wallet's recent update. Try again later.
     /// - [`ErrorCode::WrongMemorable`]: The memorable information is wrong.
     pub async fn protect_wallet(&self, request: &ProtectWalletRequest) -> Result<ProtectedWallet, Error> {
         self.call("protectWallet", (request,)).await
+    }
+
+    /// Says whether the user must be asked before `protect_wallet` takes this request. That concerns only backups
+    /// that are locked by her name. Call it before the first backup, and **before the wallet joins another
+    /// federation**, with that federation's invites added: the guardians already hold the seed, so they can take
+    /// any money that it receives there. It stores nothing, and makes no request for a wallet that has a backup.
+    ///
+    /// If she declines a first backup, offer one with a sentence. If she declines a federation, do not join it
+    /// with this seed.
+    ///
+    /// Returns `None` if there is nothing to ask.
+    ///
+    /// # Errors
+    ///
+    /// Besides [those of every call](Client#errors), these are likely:
+    ///
+    /// - [`ErrorCode::FedimintWalletInvalid`]: A Fedimint wallet's mnemonic, invite, app or wallet number is
+    ///   invalid, or its text is malformed.
+    /// - [`ErrorCode::InputInvalid`]: An argument is invalid.
+    pub async fn fetch_guardian_warning(&self, given: &ProtectWalletRequest) -> Result<Option<GuardianWarning>, Error> {
+        self.call("fetchGuardianWarning", (given,)).await
     }
 
     /// Whether to offer `without_spare` when a new backup fails with `TOO_FEW_GUARDIANS`: as many guardians
@@ -134,6 +164,15 @@ pub struct InheritanceToEnrol {
     pub policy: Option<InheritancePolicy>,
 }
 
+/// What locks a backup in place of memorable information.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+#[serde(rename_all = "kebab-case")]
+pub enum Lock {
+    /// The owner's name and date of birth.
+    Name,
+}
+
 /// A secret to include in a backup.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
@@ -168,11 +207,22 @@ pub struct RecoveryPolicy {
     pub heirs: Option<bool>,
 }
 
-/// Input to `protect_wallet`. Only a first backup uses `invite`, `label`, `mail`, `language`, `policy`, `plan`
-/// and `inheritance`.
+/// Input to `protect_wallet`. Only a first backup uses `invite`, `label`, `contact`, `mail`, `language`,
+/// `policy`, `plan` and `inheritance`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct ProtectWalletRequest {
+    /// From the `fetch_guardian_warning` to which the user has just agreed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub consent: Option<Secret>,
+    /// Her phone number as she types it, or her mail address. Guardians warn her there, and she states it when she
+    /// claims a backup that is locked by her name.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub contact: Option<String>,
+    /// Two letters such as `KE`, for a number without its country code. Defaults to the country of the guardians'
+    /// numbers.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub country: Option<String>,
     /// As written in the owner's identity document. The device remembers it for updates.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub identity: Option<IdentityInput>,
@@ -188,12 +238,22 @@ pub struct ProtectWalletRequest {
     /// A Wardkeep invite, or Fedimint consensus meta that contains one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub invite: Option<Invite>,
+    /// Says that this app generated the mnemonic on this device, and that it has served no federation but the one
+    /// in `wallet`, whose consensus meta is `invite`. Never set it for words that were restored, imported or
+    /// backed up with a sentence.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_new_seed: bool,
     /// The user's name for the backup. Defaults to the label of the first secret.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub label: Option<String>,
     /// The language of warnings, ISO 639-1. Defaults to the previous one, or English.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub language: Option<String>,
+    /// Locks a first backup by her name, so that she has nothing to remember and `check_wallets` keeps it current.
+    /// Enough dishonest or deceived guardians can open it. It needs `contact` or `mail`, and `consent` unless
+    /// `fetch_guardian_warning` has none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub lock: Option<Lock>,
     /// The address at which guardians warn the owner of a claim. It overrides the one in `contact`, `plan` or the
     /// previous version.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -206,7 +266,7 @@ pub struct ProtectWalletRequest {
     /// treated as with `instead_of`.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub may_make_new_key: bool,
-    /// As typed. Without it, the call only finishes an interrupted one.
+    /// The sentence that locks the backup, as typed. A first backup needs it or `lock`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub memorable: Option<Secret>,
     /// Receipts required to commit. Defaults to all guardians. The minimum, `fewest`, is
@@ -263,4 +323,39 @@ pub struct ProtectedWallet {
     pub has_no_spare: bool,
     /// What the call did.
     pub status: ProtectedWalletStatus,
+}
+
+/// Why guardians may hold a seed without a sentence only if the user agrees.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+#[serde(rename_all = "kebab-case")]
+pub enum WarningReason {
+    /// The seed has a backup with a sentence, which would no longer protect it.
+    HasSentence,
+    /// The wallet has a federation whose meta is not known to name these guardians.
+    OtherFederation,
+    /// The seed may hold money that this wallet does not know of.
+    UnknownSeed,
+}
+
+/// Name these guardians to the user, and ask whether she trusts them: “They could take all the money in this
+/// wallet.”
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+#[serde(rename_all = "camelCase")]
+pub struct GuardianWarning {
+    /// Pass it to `protect_wallet` if she agrees. It covers these guardians, this wallet and its federations, in
+    /// this process.
+    pub consent: Secret,
+    /// The Wardkeep federation, not a Fedimint one.
+    pub federation_id: String,
+    /// Twelve public words that the user can compare with any guardian. They are no seed, and change with a
+    /// reshare.
+    pub fingerprint: Vec<String>,
+    /// In the order of their indexes.
+    pub guardians: Vec<GuardianContact>,
+    /// The federation's name.
+    pub name: String,
+    /// Why she must be asked.
+    pub reason: WarningReason,
 }

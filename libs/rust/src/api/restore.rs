@@ -6,8 +6,9 @@ use serde::{Deserialize, Serialize};
 impl Client {
     /// Opens or continues the user's claim, and returns what to show. Call it again while the status is `waiting`,
     /// also after a restart. Every other status needs the user, and `stopped` does not pass by waiting. Once the
-    /// claim is ready and `memorable` is given, it opens her backups as `restore_backups` does. It takes over this
-    /// app's, and another app's only with `takes_over`.
+    /// claim is ready, it opens her backups as `restore_backups` does: those that are locked by her name at once,
+    /// the others with `memorable`. It takes over this app's, and another app's only with `takes_over`. A backup
+    /// that may be a planter's or a thief's is returned apart, as `doubted`.
     ///
     /// It returns a wallet again until `check_wallets` is given that wallet or `finish_recovery` is called, so
     /// nothing is lost if the app dies before it has saved the mnemonic.
@@ -59,10 +60,10 @@ pub struct RestoreWalletRequest {
     pub admission_code: Option<Secret>,
     /// This app's name, as it gives it to `protect_wallet`.
     pub app: String,
-    /// A manifest id or backup id. Defaults to the newest backup of the identity that is not vetoed, and once the
-    /// claim has opened one, of the same owner key. Anyone can enrol under a name, so let the user choose if the
-    /// `items` of `claim_status` were made by several keys. She must also choose among the versions that an
-    /// override brings back.
+    /// A manifest id or backup id. Defaults to the newest backup of the identity that is not vetoed and needs
+    /// words just if they are given, and once the claim has opened one, of the same owner key. Anyone can enrol
+    /// under a name, so let the user choose if the `items` of `claim_status` were made by several keys. She must
+    /// also choose among the versions that an override brings back.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub backup: Option<String>,
     /// Defaults to the newest claim of this device.
@@ -83,7 +84,7 @@ pub struct RestoreWalletRequest {
     /// The user confirms that she made this version. Without it, a void one that replaced another is only opened.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_own_version: bool,
-    /// As typed. It is used only once the restore is `ready`.
+    /// As typed. It is used only once the restore is `ready`, and a backup that is locked by her name needs none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub memorable: Option<Secret>,
     /// Opens a new claim if the restore has `stopped`.
@@ -103,15 +104,6 @@ pub struct Dispute {
     /// When the claim goes on, in milliseconds since 1970. If `None`, the claimant must ask the guardians to
     /// override the stolen key for this claim, which then takes 7 days, or 90 for heirs.
     pub ends_at: Option<u64>,
-}
-
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
-#[serde(rename_all = "kebab-case")]
-pub enum ClaimedBackupStatusDoubt {
-    AfterLoss,
-    ContactOnly,
-    SeveralKeys,
 }
 
 /// `releasable`: enough guardians would release it now. `released`: the same, and this claim has opened it
@@ -142,6 +134,7 @@ pub enum ReleaseStatus {
 pub enum Unlock {
     /// The owner's memorable information.
     Memorable,
+    /// Nothing, but guardians must match the backup to the claim.
     Name,
     /// The phrase for heirs.
     Phrase,
@@ -158,6 +151,10 @@ pub struct ClaimedBackupStatus {
     pub backup_id: String,
     /// Counts from 1, and rises with each update or renewal.
     pub backup_version: u64,
+    /// Set if the owner has since dropped this version's sentence. A claim opened from then on needs none.
+    /// Milliseconds since 1970.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub claim_again_at: Option<u64>,
     /// Milliseconds since 1970.
     pub committed_at: u64,
     /// When the owner key deleted it. A take-over cancels the deletion, so ask the user before opening it.
@@ -171,13 +168,14 @@ pub struct ClaimedBackupStatus {
     /// Set if someone else may have chosen its seeds. Adopt none of them: lead the user to move their funds to a
     /// new seed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub doubt: Option<ClaimedBackupStatusDoubt>,
+    pub doubt: Option<SeedDoubt>,
     /// How often the memorable information may still be tried.
     pub guesses_left: u64,
     /// Set if an override covers that deletion. A thief may have signed it, or the owner herself.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_deletion_void: bool,
-    /// True if `recover` picks this backup by default. False for all versions if only the owner can choose.
+    /// True if `recover` picks this backup by default, given words only if it needs them. False for all versions
+    /// if only the owner can choose.
     pub is_meant: bool,
     /// Set if the guardians lost a newer version. This one opens with the words of its own time, and may lack
     /// later secrets.
@@ -250,6 +248,63 @@ pub struct BackupSecret {
     pub kind: String,
     /// A display name, such as "hardware wallet".
     pub label: String,
+}
+
+/// A wallet to empty. It is recovered as any other, but apart from the user's own.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+#[serde(rename_all = "camelCase")]
+pub struct WalletToSweep {
+    /// The app that made the backup.
+    pub app: Option<String>,
+    /// One merged invite for each federation, to recover with. Save `invites`, which are as the backup has them.
+    pub federations: Vec<MergedFedimintInvite>,
+    /// The `fed1…` or `fedimint…` invite of every federation that the wallet has joined.
+    pub invites: Vec<Secret>,
+    /// If false, this app may show a balance of zero. Tell the user which app to use.
+    pub is_same_app: bool,
+    /// English BIP-39 words, separated by spaces.
+    pub mnemonic: Secret,
+    /// The `wallet-number` of Fedimint's derivation path.
+    pub wallet_number: Option<u64>,
+}
+
+/// An opened backup whose seeds someone else may have chosen, and may know. Never save them as her wallet, and
+/// never receive money with them. Back up a new seed, move the funds there, and call `answer_doubt`. Until
+/// then, each restore returns it again.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+#[serde(rename_all = "camelCase")]
+pub struct DoubtedBackup {
+    /// Identifies the backup or will, in all its versions.
+    pub backup_id: String,
+    /// Identifies the claim.
+    pub claim_id: String,
+    /// Void or recently changed conditions, none of which was signed again. Show them, and restore this `backup`
+    /// again with the `id` of hers as `conditions`. If it has several versions, restore hers with `is_own_version`
+    /// first.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub conditions: Option<Vec<OfferedConditions>>,
+    /// Why it may not be hers.
+    pub doubt: SeedDoubt,
+    /// Set if it was not taken over, because another app may manage it. Ask the user, and then call
+    /// `restore_wallet` with `takes_over`, or `finish_recovery` to leave it. If she leaves it, a lost device keeps
+    /// its rights until that app restores it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_of_other_app: bool,
+    /// The user's name for the backup.
+    pub label: String,
+    /// Identifies one version of the backup.
+    pub manifest_id: String,
+    /// The secrets that are not wallets. The caller wipes them.
+    pub secrets: Vec<BackupSecret>,
+    /// Set if the take-over or renewal failed, so that the lost device may still have its rights. Restoring again
+    /// retries it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub take_over_error: Option<Error>,
+    /// Their invites are as doubtful as their words. The new seed joins only federations that the user names or
+    /// confirms.
+    pub wallets_to_sweep: Vec<WalletToSweep>,
 }
 
 /// What an opened backup holds besides Fedimint wallets.
@@ -330,25 +385,33 @@ pub struct RestoredWallet {
 #[non_exhaustive]
 #[serde(tag = "status", rename_all = "kebab-case", rename_all_fields = "camelCase")]
 pub enum WalletRestore {
-    /// Call again with `memorable`. With `choose`, also give the `manifest_id` that the user picks by its date as
-    /// `backup`.
+    /// Call again, with `memorable` unless the backup's `unlock` is `name`. With `choose`, also give the
+    /// `manifest_id` that the user picks by its date as `backup`.
     #[non_exhaustive]
     Choose {
         /// Without `backup`, the first is tried first.
         backups: Vec<ClaimedBackupStatus>,
         /// Identifies the claim.
         claim_id: String,
+        /// Set if her name has a backup without a sentence that too few guardians have matched to this claim. Tell her
+        /// to state the number or address that she enrolled to each of them. It may also be a namesake's.
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        has_unmatched: bool,
         /// The six words that the claimant reads to each guardian.
         words: Vec<String>,
     },
-    /// Call again with `memorable`. With `choose`, also give the `manifest_id` that the user picks by its date as
-    /// `backup`.
+    /// Call again, with `memorable` unless the backup's `unlock` is `name`. With `choose`, also give the
+    /// `manifest_id` that the user picks by its date as `backup`.
     #[non_exhaustive]
     Ready {
         /// Without `backup`, the first is tried first.
         backups: Vec<ClaimedBackupStatus>,
         /// Identifies the claim.
         claim_id: String,
+        /// Set if her name has a backup without a sentence that too few guardians have matched to this claim. Tell her
+        /// to state the number or address that she enrolled to each of them. It may also be a namesake's.
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        has_unmatched: bool,
         /// The six words that the claimant reads to each guardian.
         words: Vec<String>,
     },
@@ -357,12 +420,18 @@ pub enum WalletRestore {
     Restored {
         /// Identifies the claim.
         claim_id: String,
+        /// The backups whose funds must move to a new seed. Nothing of them is among `wallets` or `others`.
+        doubted: Vec<DoubtedBackup>,
         /// Why the next backup did not open, such as a `WrongMemorableError`.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         error: Option<Error>,
         /// How many further backups under her name are from another device, hers or a stranger's; `None` like
         /// `remaining`.
         from_other_devices: Option<u64>,
+        /// Set if her name has a backup without a sentence that too few guardians have matched to this claim. Tell her
+        /// to state the number or address that she enrolled to each of them. It may also be a namesake's.
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        has_unmatched: bool,
         /// The secrets that are not wallets, or that this release cannot parse. The caller wipes them.
         others: Vec<OtherItem>,
         /// How many of her items still wait or need other words; `None` if guardians could not be asked.
@@ -381,6 +450,10 @@ pub enum WalletRestore {
         /// `restore_deleted_will` if she wants it.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         deleted_wills: Option<Vec<DeletedWill>>,
+        /// Set if her name has a backup without a sentence that too few guardians have matched to this claim. Tell her
+        /// to state the number or address that she enrolled to each of them. It may also be a namesake's.
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        has_unmatched: bool,
         /// Set if only a key that is reported stolen stops it. Say "disputed", and do not start again: she must ask
         /// the guardians to override that key for this claim, which then takes 7 days.
         #[serde(default, skip_serializing_if = "std::ops::Not::not")]
@@ -404,10 +477,14 @@ pub enum WalletRestore {
         awaited_guardians: Option<AwaitedGuardians>,
         /// Identifies the claim.
         claim_id: String,
+        /// Set if her name has a backup without a sentence that too few guardians have matched to this claim. Tell her
+        /// to state the number or address that she enrolled to each of them. It may also be a namesake's.
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        has_unmatched: bool,
         /// Set if it waits for the guardians' override of a stolen key to take effect.
         #[serde(default, skip_serializing_if = "std::ops::Not::not")]
         is_disputed: bool,
-        /// In milliseconds since 1970; `None` while approvals are missing.
+        /// In milliseconds since 1970; `None` while approvals or matches are missing.
         releasable_at: Option<u64>,
         /// The six words that the claimant reads to each guardian.
         words: Vec<String>,

@@ -84,6 +84,20 @@ async fn heirs_other_secrets_and_chosen_conditions_survive_a_restore() {
 
 #[tokio::test]
 #[ignore = "needs nodes"]
+async fn a_backup_by_name_needs_consent_unless_its_seed_is_new() {
+    let (phone, ProtectWalletRequest { invite, identity, .. }) = (new_device().await, first_request().await);
+    let mut request = ProtectWalletRequest::by_name(wallet(), invite.unwrap(), identity.unwrap(), "0712 345678");
+    request.country = Some("KE".into());
+    assert_eq!(code_of(phone.protect_wallet(&request).await), ErrorCode::GuardiansUnconfirmed);
+    let warning = phone.fetch_guardian_warning(&request).await.unwrap().unwrap();
+    assert_eq!((&warning.reason, warning.guardians.len()), (&WarningReason::UnknownSeed, 3));
+    request.consent = Some(warning.consent);
+    assert_eq!(phone.protect_wallet(&request).await.unwrap().status, ProtectedWalletStatus::Enrolled);
+    assert_eq!(phone.check_wallets(&[wallet()]).await.unwrap(), []);
+}
+
+#[tokio::test]
+#[ignore = "needs nodes"]
 async fn a_withdrawn_claim_is_forgotten() {
     let (device, ProtectWalletRequest { invite, identity, .. }) = (new_device().await, first_request().await);
     device.restore_wallet(&RestoreWalletRequest { invite, identity, ..Default::default() }).await.unwrap();
