@@ -1,19 +1,22 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { mustSucceed, WARDKEEP } from '../e2e/support/wardkeep.js';
-import { exampleWallet } from '../fedimint/example-wallet.js';
+import { exampleWallet, killWalletAt } from '../fedimint/example-wallet.js';
 import { runProgram } from '../fedimint/programs.js';
 import { RealFederation } from '../fedimint/real-federation.js';
 import { ecashIn, sendCommand, type Mint, type StockWallet } from '../fedimint/stock-wallet.js';
 import { claimAsHeir, decideOn } from './demo-claims.js';
-import { makeFamily, MEMORABLE, PEOPLE, type DemoFamily } from './demo-family.js';
+import { makeFamily, PEOPLE, type DemoFamily } from './demo-family.js';
 import { foundThreeNodeFederation } from './demo-steps.js';
 import { until, type DevFederation } from './dev-federation.js';
 import type { Scratch } from './scratch-folder.js';
 import type { Story } from './story.js';
 
 const ANNA = Object.values(PEOPLE.anna);
+const PHONE = { typed: '+46 70 174 06 05', stated: '070-174 06 05' };
 const PRICE_SATS = 5000;
+/** The mint charges for each note that it reissues. */
+const MOST_FEES_MSATS = 100_000;
 const sats = (msats: number): string => `${(msats / 1000).toLocaleString('en')} sats`;
 
 interface Scene {
@@ -26,7 +29,7 @@ interface Scene {
 }
 
 /**
- * Real e-cash: Anna and then her heir get her money back, although the Fedimint guardian of her invite is gone.
+ * Real e-cash: Anna and then her executor get her money back without a sentence, although the Fedimint guardian of her invite is gone.
  *
  * @returns the amounts that each of them saw, in millisatoshis
  */
@@ -42,62 +45,81 @@ export async function runEcashDemo(story: Story, scratch: Pick<Scratch, 'folder'
     const family = await makeFamily(join(scratch.folder, 'family'));
     const scene = { story, fedimint, guardians, invite, family, shop: await fedimint.newWallet() };
     const { backup, lost } = await story.time('fund, protect and use the wallet', () => useAndLose(scene));
-    const owner = await story.time('restore as the owner, and pay', () => restore(scene, lost));
-    const heir = await story.time('inherit, find the money and pay', () => inherit(scene, backup, owner.left));
+    const owner = await story.time('restore as the owner, and pay', () => restore(scene, backup, lost));
+    const heir = await story.time('inherit, find the money and pay', () => inherit(scene, owner.backup, owner.left));
     return { lost, owner, heir };
   } finally {
     await Promise.all([fedimint.stop(), guardians.stop()]);
   }
 }
 
+const backupIn = (output: string): string => /^Backup: (\S+)/m.exec(output)?.[1] ?? '';
+
 async function useAndLose(scene: Scene) {
   const { story, fedimint, family } = scene;
   const phone = family.device('anna');
-  story.chapter('Anna receives e-cash in the example wallet, and backs the wallet up');
-  await exampleWallet(phone, ['create'], fedimint.invite(0));
-  await exampleWallet(phone, ['receive'], await fedimint.bank.send(50_000_000));
-  const heir = [family.phrase, ...Object.values(PEOPLE.lars)];
-  const done = await exampleWallet(phone, ['protect'], ...ANNA, MEMORABLE, MEMORABLE, ...heir);
-  story.tell(`She has ${sats(done.msats())} after fees, and names Lars as her heir.`);
+  story.chapter('Anna joins the mint in the example wallet, which backs itself up');
+  const created = await exampleWallet(phone, ['create'], fedimint.invite(0), ...ANNA, PHONE.typed);
+  story.tell(`It asks for her name, her date of birth and her number, ${PHONE.typed}. She has nothing to remember.`);
 
-  story.chapter('She goes on using it. Then her phone burns, and the Fedimint guardian who invited her shuts down');
+  story.chapter('She uses it. Then her phone burns, and the Fedimint guardian who invited her shuts down');
+  await exampleWallet(phone, ['receive'], await fedimint.bank.send(50_000_000));
   await payShop(scene, (await exampleWallet(phone, ['send', `${PRICE_SATS}`])).field('E-cash'));
   const lost = (await exampleWallet(phone, ['receive'], await fedimint.bank.send(20_000_000))).msats();
   await rm(phone, { recursive: true });
   await fedimint.stopGuardians([0]);
-  story.tell(`After another payment to her, the phone held ${sats(lost)}. The backup is older than both payments.`);
-  return { backup: done.field('Backup').split(' ')[0] ?? '', lost };
+  story.tell(`After another payment to her, the phone held ${sats(lost)}. The backup is older than all her money.`);
+  return { backup: backupIn(created.output), lost };
 }
 
-async function restore(scene: Scene, lost: number) {
-  const { story, guardians, invite, family } = scene;
+/** Two guardians record the number that the claimant has stated. */
+async function matchOnNumber({ guardians }: Scene, words: string, ...loss: string[]): Promise<void> {
+  for (const { plan } of guardians.nodes.slice(0, 2))
+    await mustSucceed('case', 'match-backup', words, '--stated-contact', PHONE.stated, ...loss, '--dir', plan.folder);
+}
+
+async function restore(scene: Scene, first: string, lost: number) {
+  const { story, fedimint, guardians, invite, family } = scene;
   const phone = family.at('new-phone');
-  story.chapter('Two Wardkeep guardians verify Anna, and her new phone restores the wallet');
-  const step = () => exampleWallet(phone, ['restore'], invite, ...ANNA, MEMORABLE);
-  const words = (await step()).field('Words');
+  story.chapter('Two Wardkeep guardians check Anna’s passport, and she tells them her number');
+  const words = (await exampleWallet(phone, ['restore'], invite, ...ANNA)).field('Words');
   const met = ['--method', 'in-person', '--document', 'passport', '--identity-file', family.papers('anna')];
   for (const { plan } of guardians.nodes.slice(0, 2))
     await mustSucceed('case', 'approve', words, ...met, '--dir', plan.folder);
-  // As in an app, each step only reports the claim until the delay is over.
-  const done = await until('the delay to end', () =>
-    step().then((each) => (each.output.includes(words) ? null : each)),
-  );
-  const found = requireAll(story, done.msats(), lost);
+  await matchOnNumber(scene, words, '--lost-at', new Date().toISOString());
+
+  story.chapter('Anyone could have enrolled that number, so her new phone moves the money to a new seed');
+  const answers = [invite, ...ANNA, fedimint.invite(1), PHONE.typed];
+  // As in an app, each run only reports the claim until the delay is over.
+  const backup = await until('the delay to end', async () => {
+    const output = await killWalletAt('Moving', phone, ['restore'], ...answers);
+    return output.includes(words) ? null : backupIn(output);
+  });
+  story.tell('It backs the new seed up. Then its battery dies while it moves the notes, and she starts it again.');
+  const done = await exampleWallet(phone, ['status']);
+  if (done.field('Closed') !== first || backup === first) throw new Error(`the sweep did not end: ${done.output}`);
+  const found = done.msats();
+  if (found > lost || found < lost - MOST_FEES_MSATS) throw new Error(`found ${sats(found)} of ${sats(lost)}`);
+  story.tell(`The balance is ${sats(found)}, and the mint took ${sats(lost - found)}. The old backup is closed.`);
   const sent = await exampleWallet(phone, ['send', `${PRICE_SATS}`]);
   const paid = await payShop(scene, sent.field('E-cash'));
   await rm(phone, { recursive: true });
-  return { found, paid, left: sent.msats() };
+  return { backup, found, paid, left: sent.msats() };
 }
 
 async function inherit(scene: Scene, backup: string, left: number) {
   const { story, fedimint, guardians, invite, family } = scene;
-  story.chapter('Years later Anna dies, and her wallet app no longer exists');
+  story.chapter('Years later Anna dies without a plan, and her wallet app no longer exists');
   const claim = await claimAsHeir(invite, family, { heir: 'lars' });
-  await decideOn(guardians, family, claim, { heir: 'lars', backup, seen: ['death', 'identity'] });
+  await decideOn(guardians, family, claim, { heir: 'lars', backup, seen: ['death', 'identity', 'appointment'] });
+  await matchOnNumber(scene, claim.words);
   const [file, state] = [family.at('inherited.txt'), ['--state', family.device('lars')]];
   await mustSucceed('claim', 'status', '--wait', ...state);
-  await mustSucceed('claim', 'recover', '--out', file, '--memorable-file', family.at('phrase'), ...state);
-  story.tell('Guardians release the wallet file to Lars. He runs: wardkeep fedimint find inherited.txt');
+  await mustSucceed('claim', 'recover', '--backup', backup, '--out', file, ...state);
+  story.tell(
+    'Lars shows that he is her executor, and states her number. Guardians release the wallet file to him.',
+    'He runs: wardkeep fedimint find inherited.txt',
+  );
   const run = async (command: string, ...args: string[]) =>
     JSON.parse(await runProgram([process.execPath, WARDKEEP, 'fedimint', command, file, ...state, ...args]));
   const found = requireAll(story, (await run('find', '--json')).federations[0].msats, left);

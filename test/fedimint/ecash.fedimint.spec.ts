@@ -12,14 +12,16 @@ import { runProgram, TIMEOUT_MS } from './programs.js';
 import { MINTS } from './stock-wallet.js';
 
 it.each(MINTS)(
-  'gives the owner and then her heir the exact balance of a used wallet, and both pay with it, on %s',
+  'returns the money of a wallet that asked only for a name, a birth date and a number to its owner and her executor, on %s',
   async (mint) => {
     const folder = mkdtempSync(join(tmpdir(), 'ecash-'));
     const scratch = { folder, atEnd: (work: () => void) => process.once('exit', work) };
     const { lost, owner, heir } = await runEcashDemo(new Story(() => undefined), scratch, mint);
     // 70,000 sats came in and 5,000 went out, less fees.
     expect(lost).toBeGreaterThan(64_000_000);
-    expect([owner.found, heir.found]).toEqual([lost, owner.left]);
+    // Her sweep, which a crash interrupted, cost only the mint's fees.
+    expect(lost - owner.found).toBeLessThan(100_000);
+    expect(heir.found).toBe(owner.left);
     expect(lost - owner.left).toBeGreaterThanOrEqual(5_000_000);
     expect(Math.min(owner.paid, heir.paid)).toBeGreaterThan(4_900_000);
   },

@@ -11,84 +11,124 @@ use crate::money::{Storage, Wallet};
 
 const APP: &str = "Example E-cash Wallet";
 
-pub struct Backup(Client);
+pub struct Backup {
+    client: Client,
+    /// What she has typed in this run, so that she is asked only once.
+    identity: Option<IdentityInput>,
+}
 
 impl Backup {
     pub async fn open(folder: &Path) -> Result<Self> {
         let store = FileStore::open(folder.join("wardkeep"), &store_key(folder)?).await?;
-        Ok(Self(Client::open(store).await?))
+        Ok(Self { client: Client::open(store).await?, identity: None })
     }
 
-    /// Makes the first backup, or brings it up to date.
-    pub async fn protect(&self, wallet: &Wallet) -> Result<()> {
-        let mut request = ProtectWalletRequest { wallet: describe(wallet).await, ..Default::default() };
-        let notices = self.0.check_wallets(std::slice::from_ref(&request.wallet)).await?;
-        if notices.iter().any(|notice| matches!(notice, WalletNotice::Unprotected { .. })) {
-            self.ask_for_first_backup(wallet, &mut request).await?;
-        } else {
-            println!("This wallet has a backup. An update keeps its memorable information and heirs.");
-            request.memorable = Some(ask("Its memorable information")?.into());
-            let phrase = ask("Its phrase for heirs, if it has one")?;
-            request.phrase = (!phrase.is_empty()).then(|| phrase.into());
-        }
-        let done = self.0.protect_wallet(&request).await?;
-        println!("Backup: {} ({:?})", done.backup_id, done.status);
-        Ok(())
-    }
-
-    async fn ask_for_first_backup(&self, wallet: &Wallet, request: &mut ProtectWalletRequest) -> Result<()> {
-        let meta = wallet.consensus_meta().await?;
-        let invite = self.0.find_fedimint_invite(&meta).await?;
-        let invite = invite.context("this federation names no Wardkeep guardians")?;
-        let meta = Invite::Meta(meta);
-        let FederationGuardians { name, guardians, .. } = self.0.fetch_guardians(&meta).await?;
-        let names: Vec<_> = guardians.into_iter().map(|guardian| guardian.name).collect();
-        println!("The guardians of {name} will keep your backup: {}", names.join(", "));
-        request.invite = Some(meta);
-        request.identity = Some(ask_identity("Your")?);
-        let memorable = ask("Memorable information")?;
-        ensure!(ask("The same again")? == memorable, "the entries differ");
-        request.memorable = Some(memorable.into());
-        let phrase = ask("Phrase for your heir, or nothing for no heir")?;
-        if !phrase.is_empty() {
-            let identity = ask_identity("Your heir's")?;
-            let heir = ExecutorInput::new(identity);
-            self.0.join(&invite).await?;
-            let heirs = self.0.name_executors(&[heir], None).await?;
-            request.inheritance = Some(InheritanceToEnrol {
-                phrase: Some(phrase.into()),
-                policy: Some(InheritancePolicy { executors: heirs.named, ..Default::default() }),
-            });
-            request.plan = Some(Plan { executors: heirs.told, ..Default::default() });
-        }
-        Ok(())
-    }
-
-    /// Shows what needs the owner's attention. After a restore, it also confirms that the wallet is saved.
-    pub async fn check(&self, wallet: &Wallet) -> Result<()> {
-        for notice in self.0.check_wallets(&[describe(wallet).await]).await? {
-            println!("Notice: {notice:?}");
-            if let WalletNotice::Claim { claim_id, backup_id, federation_id, .. } = notice
-                && ask("Someone claims your backup. Type veto to stop them")? == "veto"
-            {
-                let outcomes = self.0.veto(&VetoInput::new(federation_id, backup_id, claim_id)).await?;
-                if outcomes.iter().any(|outcome| outcome.is_void) {
-                    println!("NOT STOPPED: your guardians believe that this device is stolen. Call them today.");
-                } else {
-                    println!("The claim is stopped.");
+    /// Shows what needs the owner's attention, and keeps the backup current. After a restore, it also confirms that the wallet is saved.
+    pub async fn check(&mut self, wallet: &Wallet) -> Result<()> {
+        let mut has_sweep = false;
+        for notice in self.client.check_wallets(&[describe(wallet).await]).await? {
+            match notice {
+                WalletNotice::Unprotected { .. } => self.protect(wallet).await?,
+                WalletNotice::Outdated { is_locked_by_name: false, needs_phrase, .. } => {
+                    let mut request = ProtectWalletRequest::update(describe(wallet).await, ask("Your sentence")?);
+                    if needs_phrase {
+                        request.phrase = Some(ask("Your phrase for heirs")?.into());
+                    }
+                    self.client.protect_wallet(&request).await?;
                 }
+                WalletNotice::Claim { claim_id, backup_id, federation_id, .. } => {
+                    self.offer_veto(&VetoInput::new(federation_id, backup_id, claim_id)).await?;
+                }
+                WalletNotice::DeathNotice { backup_id, federation_id, .. } => {
+                    if ask("Someone has reported your death. Type alive if you are the owner")? == "alive" {
+                        self.client.check_in(&backup_id, Some(&federation_id)).await?;
+                    }
+                }
+                WalletNotice::SweepUnfinished { .. } | WalletNotice::RestoreUnfinished { .. } if !wallet.was_used => {
+                    has_sweep = true;
+                }
+                other => println!("Notice: {other:?}"),
             }
         }
+        // By now the new seed has its backup, so the money is never without one.
+        if has_sweep { self.sweep(wallet).await } else { Ok(()) }
+    }
+
+    /// Makes the first backup. For a wallet that this app has just created, she gives only her name, birth date and number.
+    async fn protect(&mut self, wallet: &Wallet) -> Result<()> {
+        let meta = wallet.consensus_meta().await?;
+        ensure!(
+            self.client.find_fedimint_invite(&meta).await?.is_some(),
+            "this federation names no Wardkeep guardians"
+        );
+        let (identity, contact) = (self.identity()?, ask("Your phone number or email")?);
+        let mut request = ProtectWalletRequest::by_name(describe(wallet).await, Invite::Meta(meta), identity, contact);
+        // This app never joins a second federation.
+        request.is_new_seed = !wallet.was_used;
+        if let Some(warning) = self.client.fetch_guardian_warning(&request).await? {
+            println!(
+                "{} would keep your backup. They could take all the money in this wallet.",
+                names(&warning.guardians)
+            );
+            if ask("Type yes to trust them, or nothing to add a sentence that they do not know")? == "yes" {
+                request.consent = Some(warning.consent);
+            } else {
+                let sentence = ask("A sentence that you will never forget")?;
+                ensure!(ask("The same again")? == sentence, "the entries differ");
+                (request.lock, request.memorable) = (None, Some(sentence.into()));
+            }
+        }
+        let done = self.client.protect_wallet(&request).await?;
+        let kept_by = self.client.joined_guardians(Some(&done.federation_id)).await?;
+        println!("Backup: {} (kept by {})", done.backup_id, names(&kept_by.guardians));
         Ok(())
     }
 
-    /// Takes the restore as far as guardians allow. True once the wallet is saved.
-    pub async fn restore(&self, storage: &Storage) -> Result<bool> {
-        let mut request = RestoreWalletRequest::new(APP, ask("Wardkeep invite")?, ask_identity("Your")?);
-        let mut step = self.0.restore_wallet(&request).await?;
+    async fn offer_veto(&self, claim: &VetoInput) -> Result<()> {
+        if ask("Someone claims your backup. Type veto to stop them")? != "veto" {
+            return Ok(());
+        }
+        if self.client.veto(claim).await?.iter().any(|outcome| outcome.is_void) {
+            println!("NOT STOPPED: your guardians believe that this device is stolen. Call them today.");
+        } else {
+            println!("The claim is stopped.");
+        }
+        Ok(())
+    }
+
+    /// Moves the money of each doubted backup into this wallet, and closes that backup. Every step is safe to repeat.
+    async fn sweep(&self, wallet: &Wallet) -> Result<()> {
+        let home = self.only_federation(&describe(wallet).await.invites).await?;
+        let step = self.client.restore_wallet(&RestoreWalletRequest { app: APP.into(), ..Default::default() }).await?;
+        let WalletRestore::Restored { doubted, .. } = step else {
+            println!("A restore is not finished. Continue in the Wardkeep app: {step:?}");
+            return Ok(());
+        };
+        for backup in doubted {
+            let is_reachable = |old: &WalletToSweep| {
+                let is_home = old.federations.iter().all(|each| each.federation_id == home.federation_id);
+                old.is_same_app && old.wallet_number == Some(0) && is_home
+            };
+            if !backup.secrets.is_empty() || !backup.wallets_to_sweep.iter().all(is_reachable) {
+                println!("A backup has money that this app cannot move. Continue in the Wardkeep app.");
+                continue;
+            }
+            for old in &backup.wallets_to_sweep {
+                wallet.sweep(old.mnemonic.expose(), invites_of(&home)).await?;
+            }
+            self.client.answer_doubt(&backup.backup_id, &DoubtAnswer::Moved).await?;
+            println!("Closed: {}", backup.backup_id);
+        }
+        Ok(())
+    }
+
+    /// Takes the restore as far as guardians allow. True once a wallet is saved.
+    pub async fn restore(&mut self, storage: &Storage) -> Result<bool> {
+        let mut request = RestoreWalletRequest::new(APP, ask("Wardkeep invite")?, self.identity()?);
+        let mut step = self.client.restore_wallet(&request).await?;
         if let WalletRestore::Ready { .. } = step {
-            request.memorable = Some(ask("Memorable information")?.into());
-            step = self.0.restore_wallet(&request).await?;
+            request.memorable = Some(ask("Your sentence")?.into());
+            step = self.client.restore_wallet(&request).await?;
         }
         match step {
             WalletRestore::Stopped { is_disputed: true, .. } => {
@@ -112,8 +152,18 @@ impl Backup {
             }
             WalletRestore::Waiting { words, .. } => {
                 println!("Words: {}", words.join(" "));
-                println!("Read them to your guardians. Restore again after their delay.");
+                println!("Read them to your guardians, and tell them your number. Restore again after their delay.");
                 Ok(false)
+            }
+            WalletRestore::Restored { wallets, doubted, .. }
+                if wallets.is_empty() && doubted.iter().any(|each| !each.is_of_other_app) =>
+            {
+                let is_taken_over = doubted.iter().any(|each| !each.is_of_other_app && each.take_over_error.is_none());
+                ensure!(is_taken_over, "the guardians have not confirmed this device: restore again");
+                println!("Someone else may know the words in your backup, so your money moves to a new wallet.");
+                // The backup's invites may lead to a planter's federation.
+                storage.save_new(&ask("Fedimint invite, from your guardians")?).await?;
+                Ok(true)
             }
             WalletRestore::Restored { wallets, .. } => {
                 let ours = wallets.iter().find(|wallet| wallet.is_same_app);
@@ -129,20 +179,42 @@ impl Backup {
     }
 
     pub async fn import(&self, file: Vec<u8>, storage: &Storage) -> Result<()> {
-        let saved = self.0.parse_fedimint_wallet(&file.into()).await?;
+        let saved = self.client.parse_fedimint_wallet(&file.into()).await?;
         let is_ours = saved.app == APP && saved.wallet_number == 0;
         ensure!(is_ours, "use {}, or wardkeep fedimint find", saved.app);
         self.save(&saved.mnemonic, &saved.invites, storage).await
     }
 
     async fn save(&self, mnemonic: &Secret, invites: &[Secret], storage: &Storage) -> Result<()> {
-        let [merged] = &self.0.merge_fedimint_invites(invites).await?[..] else {
+        storage.save_restored(mnemonic.expose(), invites_of(&self.only_federation(invites).await?)).await
+    }
+
+    async fn only_federation(&self, invites: &[Secret]) -> Result<MergedFedimintInvite> {
+        let [merged] = &self.client.merge_fedimint_invites(invites).await?[..] else {
             bail!("this app holds exactly one federation: use wardkeep fedimint find");
         };
-        let in_order = [&merged.invite].into_iter().chain(&merged.fallbacks);
-        let invites = in_order.map(|invite| invite.expose().to_owned()).collect();
-        storage.save_restored(mnemonic.expose(), invites).await
+        Ok(merged.clone())
     }
+
+    fn identity(&mut self) -> Result<IdentityInput> {
+        let identity = match self.identity.take() {
+            Some(typed) => typed,
+            None => IdentityInput::new(
+                ask("Your surname")?,
+                ask("Your given names")?,
+                ask("Your date of birth (YYYY-MM-DD)")?,
+            ),
+        };
+        Ok(self.identity.insert(identity).clone())
+    }
+}
+
+fn invites_of(merged: &MergedFedimintInvite) -> Vec<String> {
+    [&merged.invite].into_iter().chain(&merged.fallbacks).map(|invite| invite.expose().to_owned()).collect()
+}
+
+fn names(guardians: &[GuardianContact]) -> String {
+    guardians.iter().map(|guardian| guardian.name.as_str()).collect::<Vec<_>>().join(", ")
 }
 
 async fn describe(wallet: &Wallet) -> FedimintWallet {
@@ -152,15 +224,6 @@ async fn describe(wallet: &Wallet) -> FedimintWallet {
         app: APP.into(),
         wallet_number: 0,
     }
-}
-
-fn ask_identity(whose: &str) -> Result<IdentityInput> {
-    Ok(IdentityInput {
-        surname: ask(&format!("{whose} surname"))?,
-        given_names: ask(&format!("{whose} given names"))?,
-        date_of_birth: ask(&format!("{whose} date of birth (YYYY-MM-DD)"))?,
-        ..Default::default()
-    })
 }
 
 /// A real app keeps this key in the system's keychain.

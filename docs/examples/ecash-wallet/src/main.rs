@@ -7,6 +7,7 @@ use std::{fs, io, num::NonZeroU64, path::PathBuf};
 
 use anyhow::{Context, Result};
 use clap::{Parser, Subcommand};
+use fedimint_core::Amount;
 
 use backup::Backup;
 use money::Storage;
@@ -22,15 +23,13 @@ struct Arguments {
 
 #[derive(Subcommand)]
 enum Command {
-    /// Create a wallet in a federation
+    /// Create a wallet in a federation, and back it up with the Wardkeep guardians that the federation names
     Create,
-    /// Back the wallet up with the Wardkeep guardians that its federation names
-    Protect,
     /// Get the wallet back on a new device; repeat until it is restored
     Restore,
     /// Restore from the file that an heir has saved
     Import { file: PathBuf },
-    /// Check the backup, and show the balance
+    /// Finish or update the backup, finish a restore, and show the balance
     Status,
     /// Take in e-cash
     Receive,
@@ -50,7 +49,7 @@ async fn main() -> Result<()> {
     let Arguments { folder, command } = Arguments::parse();
     fs::create_dir_all(&folder)?;
     let storage = Storage::open(&folder).await?;
-    let backup = Backup::open(&folder).await?;
+    let mut backup = Backup::open(&folder).await?;
 
     if storage.is_empty().await? {
         match &command {
@@ -64,16 +63,15 @@ async fn main() -> Result<()> {
     }
     let wallet = storage.wallet().await?;
     match command {
-        Command::Protect => backup.protect(&wallet).await?,
         // An app that stays open does this at every start.
-        Command::Status | Command::Restore => backup.check(&wallet).await?,
+        Command::Create | Command::Status | Command::Restore => backup.check(&wallet).await?,
         Command::Receive => wallet.receive(&ask("E-cash")?).await?,
-        Command::Send { sats } => println!("E-cash: {}", wallet.send(sats.get()).await?),
-        Command::Create | Command::Import { .. } => {}
+        Command::Send { sats } => println!("E-cash: {}", wallet.send(Amount::from_sats(sats.get())).await?),
+        Command::Import { .. } => {}
     }
     let msats = wallet.settled_balance().await?;
     println!("Balance: {msats} msats");
-    if msats > 0 && matches!(command, Command::Restore | Command::Import { .. }) {
+    if msats > 0 && wallet.was_used && matches!(command, Command::Restore | Command::Import { .. }) {
         println!("If that is all your money, stop using the old device.");
         println!("If another copy of this wallet pays, this balance is wrong: restore again in a new folder.");
     }

@@ -8,7 +8,7 @@ use fedimint_client::secret::RootSecretStrategy;
 use fedimint_client::{Client, ClientBuilder, ClientHandle, ClientPreview, RootSecret};
 use fedimint_connectors::ConnectorRegistry;
 use fedimint_core::base32::{FEDIMINT_PREFIX, decode_prefixed, encode_prefixed};
-use fedimint_core::{Amount, db::Database};
+use fedimint_core::{Amount, db::Database, db::mem_impl::MemDatabase};
 use fedimint_meta_client::{MetaClientInit, MetaClientModule, common::DEFAULT_META_KEY};
 use serde_json::{Map, Value};
 use tokio::time::timeout;
@@ -74,7 +74,7 @@ impl Storage {
             };
             client.wait_for_all_recoveries().await?;
             if client.all_modules_usable() {
-                return Ok(Wallet { words, client });
+                return Ok(Wallet { words, was_used, client });
             }
             // After a recovery, the earlier mint works only in a newly opened client.
             client.shutdown().await;
@@ -106,6 +106,8 @@ async fn preview(invites: &[String]) -> Result<ClientPreview> {
 
 pub struct Wallet {
     pub words: String,
+    /// False only if this app generated the words on this device.
+    pub was_used: bool,
     client: ClientHandle,
 }
 
@@ -146,8 +148,35 @@ impl Wallet {
         Ok(())
     }
 
-    pub async fn send(&self, sats: u64) -> Result<String> {
-        let amount = Amount::from_sats(sats);
+    /// Moves all that other words hold in this federation into this wallet.
+    ///
+    /// Nothing of those words is saved. Until the federation has reissued their notes, a new recovery finds them again, and
+    /// from then on this wallet's database has the transaction. So after a crash, call it again.
+    pub async fn sweep(&self, words: &str, invites: Vec<String>) -> Result<()> {
+        // An interrupted sweep ends first.
+        self.settled_balance().await?;
+        let storage = Storage(MemDatabase::new().into());
+        storage.save_restored(words, invites).await?;
+        let old = storage.wallet().await?;
+        let amount = Amount::from_msats(old.settled_balance().await?);
+        if amount > Amount::ZERO {
+            let ecash = match old.client.get_first_module::<mint::MintClientModule>() {
+                // `send` would round the amount up.
+                Ok(mint) => {
+                    let all =
+                        mint.spend_notes_with_selector(&mint::SelectNotesWithExactAmount, amount, None, false, ());
+                    all.await?.1.to_string()
+                }
+                Err(_) => old.send(amount).await?,
+            };
+            eprintln!("Moving {} msats", amount.msats);
+            self.receive(&ecash).await?;
+        }
+        old.client.shutdown().await;
+        Ok(())
+    }
+
+    pub async fn send(&self, amount: Amount) -> Result<String> {
         if let Ok(mint) = self.client.get_first_module::<mintv2::MintClientModule>() {
             let (_, ecash) = mint.send(amount, Value::Null, false).await?;
             return Ok(encode_prefixed(FEDIMINT_PREFIX, &ecash));
