@@ -8,6 +8,8 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { changeOwnerContact, claimStatus, protectWallet, recover } from '@wardkeep/client';
+import { utf8 } from '@wardkeep/crypto';
+import { parseFedimintWallet } from '@wardkeep/protocol';
 import type { Browser, Page } from 'playwright-core';
 import encodeQR from 'qr';
 import { claimAs, newIdentity, untilReleasable, untilReplicated } from '../e2e/support/claims/index.js';
@@ -15,6 +17,7 @@ import { RunningFederation, waitFor, type Answer } from '../e2e/harness/index.js
 import { FEDIMINT_WALLETS } from '../vectors/fedimint-wallets.js';
 import { launchFullChromium } from './harness/chromium.js';
 import { serveFedimint, type RunningFedimint } from './harness/fedimint.js';
+import { textOfDownload } from './harness/index.js';
 import { qrVideo } from './harness/qr-video.js';
 import { useRealArgon2 } from './harness/real-argon2.js';
 import type { ServedFolder } from './harness/serve-folder.js';
@@ -74,7 +77,18 @@ afterAll(async () => {
 const result = () => page.getByRole('status');
 const guardians = () => page.getByText(/^Valley mint: Guardian 1, Guardian 2, Guardian 3$/);
 
-const { press, expectText, paste, submit, claimInPage, createAndBackUp, restoreToFile } = webWalletSteps(() => ({
+const {
+  press,
+  expectText,
+  paste,
+  submit,
+  approveInPage,
+  untilShown,
+  claimInPage,
+  askForSentence,
+  createAndBackUp,
+  restoreToFile,
+} = webWalletSteps(() => ({
   page,
   federation,
 }));
@@ -125,9 +139,10 @@ describe('when a wallet is created, backed up, lost and restored', () => {
     expect(mnemonic?.split(' ')).toHaveLength(12);
     expect(joins).toEqual([{ mnemonic, isForced: false }]);
     expect(asked(filmed, HISTORY)).toEqual([]);
-    await submit('Back up', { ...identity, memorable: MEMORABLE, again: 'the boat' });
+    await askForSentence(identity);
+    await submit('Sentence', { memorable: MEMORABLE, again: 'the boat' });
     await expectText('differ');
-    await submit('Back up', { again: MEMORABLE });
+    await submit('Sentence', { again: MEMORABLE });
     await expectText('Your wallet is backed up.');
   });
 
@@ -200,7 +215,8 @@ describe('when a wallet is created, backed up, lost and restored', () => {
     await recover(trial.device, { memorable: MEMORABLE });
     await page.reload();
     await expectText('Another device has restored this wallet.');
-    await submit('New backup', { memorable: MEMORABLE, again: MEMORABLE });
+    await submit('New backup', { contact: 'anna@example.org' });
+    await submit('Sentence', { memorable: MEMORABLE, again: MEMORABLE });
     await expectText('Your wallet is backed up.');
     await expect(page.getByText('Another device has restored')).toBeDetached();
   });
@@ -210,6 +226,41 @@ describe('when a wallet is created, backed up, lost and restored', () => {
     expect(logged.filter((line) => line.includes('RPC received'))).toEqual([]);
   });
 });
+
+it('backs up by name, asks before a second federation, and does not adopt a seed that was matched on a number', async () => {
+  const identity = newIdentity();
+  await newDevice();
+  await paste(filmed.invite);
+  await press('Create a new wallet');
+  await submit('Back up', { ...identity, contact: '+254 712 345678' });
+  await expectText('Your wallet is backed up.');
+  await expectText('Harbour: 0 sats');
+  const ownJoins = () => joins.flatMap(({ mnemonic }) => mnemonic ?? []);
+  const further = await fedimint({ ...UNUSED, founded: { federation_name: 'Orchard' }, since: [null] });
+  await paste(further.invite);
+  await expectText('Guardian 1, Guardian 2, Guardian 3. They could take all the money in this wallet.');
+  await press('Do not join');
+  await expectText('This wallet has not joined.');
+  expect(ownJoins()).toHaveLength(1);
+  await paste(further.invite);
+  await press('I trust these guardians');
+  await expectText('Orchard: 0 sats');
+  const [mnemonic] = ownJoins();
+
+  await newDevice();
+  await paste(code);
+  const claimId = await approveInPage(identity);
+  await untilShown(page.getByText('Tell each of them the phone number'));
+  const match = { grounds: [{ kind: 'contact', stated: '0712 345678' }], lostAt: Date.now() };
+  for (const index of [1, 2]) await federation.at(index).post(`/admin/v1/cases/${claimId}/backup-match`, match);
+  await untilShown(page.getByText('Your money must move to a new wallet.'));
+  await page.reload();
+  const saved = parseFedimintWallet(utf8(await textOfDownload(page, 'Save its wallet file')));
+  expect(saved).toMatchObject({ mnemonic, invites: expect.arrayContaining([further.invite]) });
+  await press('I have moved the money');
+  await expectText('That backup is closed.');
+  expect(joins).toEqual([]);
+}, 240_000);
 
 it.each(['mintv2', 'mint'] as const)(
   'restores without the guardian of its invite, says why it cannot read a used %s, and offers the file',

@@ -52,6 +52,9 @@ export async function saveWallet({ invites, mnemonic }) {
   await (mnemonic === undefined ? director.generateMnemonic() : director.setMnemonic(mnemonic.split(' ')));
 }
 
+/** Whether this device generated the mnemonic. The wallet never forgets a federation, so its invites name all that it has served. */
+export const isNewSeed = async () => (await load('origin')) === 'created';
+
 /** @returns whether any was new */
 export function addInvites(invites) {
   return navigator.locks.request('adding invites', async () => {
@@ -126,7 +129,7 @@ export async function watchFederation(invites, mnemonic, { show, onGuardians }) 
     // The SDK skips a module that it lacks, and then reports a finished recovery and a balance of zero.
     if (kinds.includes('mintv2') || !kinds.includes('mint')) return show({ name, problem: 'unsupported' });
     // Joining with a used mnemonic can lose money, so a wallet of unknown origin recovers too.
-    const mustRecover = (await load('origin')) !== 'created';
+    const mustRecover = !(await isNewSeed());
     const setting = { invites: [...new Set([...invites, ...all])], mnemonic, mustRecover };
     if (mustRecover)
       await withClient(setting, ({ recovery }) => {

@@ -66,6 +66,9 @@ const NOTICES = {
     'Another device has restored this wallet. If it is yours, keep this one until you see your money there, and spend from only one. If not, move your money.',
   overridden: BLOCKED,
   released: 'Someone has opened your backup. Unless that was you, move your money.',
+  'sweep-unfinished':
+    'Someone else may know the words in your backup, so this app does not use them. Save the wallet file, and move its money to a new wallet with “wardkeep fedimint find”.',
+  'put-off': 'Your backup will be updated later. The earlier one still works.',
   'veto-pending': 'Your guardians have not confirmed that you stopped a claim. Call them today.',
   'act-pending': 'Your guardians have not confirmed your last request. It may still take effect.',
   'may-be-opened': 'Someone may have opened your backup. Call your guardians now.',
@@ -96,6 +99,9 @@ export function describeNotice({ type, words, isRecoveryForgotten }) {
   return NOTICES[type] ?? `Ask a guardian about your backup (${type}).`;
 }
 
+export const describeWarning = ({ name, guardians }) =>
+  `The guardians of ${name} are ${guardians.map((each) => each.name).join(', ')}. They could take all the money in this wallet.`;
+
 export function describeConditions({ issuedAt, plan }) {
   const heirs = plan?.executors.map(({ identity }) => `${identity.givenNames} ${identity.surname}`).join(', ');
   return `Set ${dateOf(issuedAt)}. Warnings to: ${plan?.owner.mail ?? 'nobody'}. Named heirs: ${heirs || 'none'}.`;
@@ -110,6 +116,8 @@ export function describeRestore(step) {
   if (isDisputed && status === 'stopped')
     return 'This restore is disputed. Ask your guardians to override the stolen key for this claim, which then takes 7 days.';
   if (isDisputed) return `Your guardians have overridden the stolen key. Come back after ${dateOf(releasableAt)}.`;
+  if (step.hasUnmatched && status === 'waiting' && releasableAt === null)
+    return 'Your guardians have approved. Tell each of them the phone number or email that you gave for your backup.';
   if (status === 'stopped') return `This restore has stopped (${reason}). Ask a guardian before you start again.`;
   if (status !== 'waiting') return 'Your guardians have approved.';
   if (releasableAt !== null) return `Your guardians have approved. Come back after ${dateOf(releasableAt)}.`;

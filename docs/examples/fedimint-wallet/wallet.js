@@ -9,6 +9,7 @@ import {
   APP,
   consensusMeta,
   findWallet,
+  isNewSeed,
   saveWallet,
   WALLET_NUMBER,
   watchFederation,
@@ -20,6 +21,7 @@ import {
   describeError,
   describeNotice,
   describeRestore,
+  describeWarning,
   download,
   element,
   onSubmit,
@@ -35,27 +37,67 @@ const watched = new Set();
 /** The invites that the last scan gave. */
 let scanned = { fedimint: null, guardians: null };
 let needsGuardians = true;
+/** The request that waits for her answer to a warning. */
+let asked = null;
 let stopFilming = () => {};
 
 /** Runs at each start, and after each change. */
 async function refresh() {
+  return (await showState()) ? useRestore(await wardkeep.restoreWallet({ app: APP })) : undefined;
+}
+
+/** @returns whether a restore is under way */
+async function showState() {
   const wallet = await findWallet();
   // An unreachable federation must not delay the others, or a warning of a claim.
   for (const federation of mergeFedimintInvites(wallet?.invites ?? [])) listFederation(federation, wallet.mnemonic);
+  // This also brings a backup without a sentence up to date.
   const notices = await wardkeep.checkWallets(wallet === null ? [] : [wallet]);
   const has = (type) => notices.some((notice) => notice.type === type);
   needsGuardians = wallet === null || has('unprotected');
-  const isRestoring = wallet === null && has('restore-unfinished');
+  const isRestoring = wallet === null && has('restore-unfinished') && !has('sweep-unfinished');
   part('notices').replaceChildren(...notices.map(noticeItem));
   part('create').hidden = wallet !== null || scanned.fedimint === null;
   part('claim').hidden = wallet !== null || scanned.guardians === null;
   part('protect').hidden = !has('unprotected') || scanned.guardians === null;
-  part('update').hidden = needsGuardians || !(has('outdated') || has('pending'));
+  part('update').hidden = needsGuardians || !notices.some(needsSentence);
   const gone = notices.find((each) => each.wallet === 0 && ['taken-over', 'deleted', 'unhealthy'].includes(each.type));
   part('anew').hidden = gone === undefined;
   part('anew').elements.insteadOf.value = gone?.backupId ?? '';
   part('restore').hidden = !isRestoring;
-  if (isRestoring) showRestore(await wardkeep.restoreWallet({ app: APP }));
+  return isRestoring;
+}
+
+const needsSentence = ({ type, isLockedByName }) => ['pending', 'outdated'].includes(type) && !isLockedByName;
+
+/** Backs up at once if the library has no warning for this request. Otherwise she must answer first. */
+async function protectOrAsk(request) {
+  const warning = await wardkeep.fetchGuardianWarning(request);
+  if (warning === null) return protect(request);
+  ask(request, warning);
+}
+
+function ask(request, warning) {
+  asked = { ...request, consent: warning.consent };
+  part('warning').textContent = describeWarning(warning);
+  part('question').hidden = false;
+  // Guardians who hold the seed already cannot be locked out again.
+  part('sentence').hidden = request.lock === undefined;
+  part('decline').hidden = request.lock !== undefined;
+}
+
+function endQuestion() {
+  asked = null;
+  part('question').hidden = true;
+}
+
+async function protect(request) {
+  const { status } = await wardkeep.protectWallet(request);
+  endQuestion();
+  // This joins any federation that she was asked about.
+  await addInvites(request.wallet.invites);
+  await refresh();
+  return status === 'enrolled' ? 'Your wallet is backed up.' : 'Your backup is up to date.';
 }
 
 function listFederation({ federationId: id, invite, fallbacks }, mnemonic) {
@@ -101,6 +143,16 @@ function noticeItem(notice) {
     offer('I have moved them', () => wardkeep.answerRelease(notice.backupId, 'moved'), 'Noted.');
     offer('That was me', () => wardkeep.answerRelease(notice.backupId, 'mine'), 'Noted.');
   }
+  if (notice.isLockedByName && !needsGuardians)
+    offer(
+      'Update it',
+      async () => protectOrAsk({ wallet: await findWallet() }),
+      (said) => said,
+    );
+  if (notice.type === 'sweep-unfinished') {
+    offer('Save its wallet file', () => saveDoubted(notice.backupId), 'Show the file to nobody.');
+    offer('I have moved the money', () => wardkeep.answerDoubt(notice.backupId, 'moved'), 'That backup is closed.');
+  }
   if (notice.type === 'death-notice')
     offer('I am alive', () => wardkeep.checkIn(notice.backupId, notice.federationId), 'Your guardians were told.');
   if (notice.type === 'choose-conditions')
@@ -118,6 +170,19 @@ function noticeItem(notice) {
   return item;
 }
 
+/** The SDK cannot recover e-cash, so this app cannot sweep a doubted seed. It hands that to the command line. */
+async function saveDoubted(backup) {
+  const { doubted = [] } = await wardkeep.restoreWallet({ app: APP, backup });
+  for (const { bytes } of doubted.flatMap(({ secrets }) => secrets)) bytes.wipe();
+  const wallets = doubted.find(({ backupId }) => backupId === backup)?.walletsToSweep ?? [];
+  if (wallets.length === 0) throw new Error('Open this backup in your guardians’ portal.');
+  for (const { mnemonic, invites, app, walletNumber } of wallets)
+    download(
+      'wallet.txt',
+      encodeFedimintWallet({ mnemonic, invites, app: app ?? APP, walletNumber: walletNumber ?? 0 }),
+    );
+}
+
 function showRestore(step) {
   part('progress').textContent = describeRestore(step);
   part('open').hidden = step.backups === undefined;
@@ -131,60 +196,71 @@ function showRestore(step) {
 async function useInvite(text) {
   stopFilming();
   const fedimint = /^fed(1|imint)/i.test(text) ? text.toLowerCase() : null;
+  endQuestion();
   if (needsGuardians) {
-    const invite = fedimint === null ? text : findFedimintInvite(await consensusMeta(fedimint));
+    const meta = fedimint === null ? null : await consensusMeta(fedimint);
+    const invite = meta === null ? text : findFedimintInvite(meta);
     // The user sees the guardians before any secret leaves the device.
     const found = invite === null ? null : await wardkeep.join(invite);
     part('guardians').textContent =
       found === null
         ? 'This federation names no Wardkeep guardians.'
         : `${found.name}: ${found.guardians.map(({ name }) => name).join(', ')}`;
-    scanned = { fedimint, guardians: invite };
+    // Only the meta shows the library that the federation has chosen these guardians.
+    scanned = { fedimint, guardians: invite && (meta ?? invite) };
   } else if (fedimint === null) throw new Error('This is not a Fedimint invite.');
-  if (fedimint !== null && (await findWallet()) !== null) await addInvites(await allInvites(fedimint));
-  await refresh();
+  const wallet = await findWallet();
+  if (fedimint !== null && wallet !== null) {
+    const invites = await allInvites(fedimint);
+    const request = { wallet: { ...wallet, invites: [...new Set([...wallet.invites, ...invites])] } };
+    // She is asked before the seed joins, because the guardians could take its money there from the first moment.
+    const warning = await wardkeep.fetchGuardianWarning(request);
+    if (warning !== null) return ask(request, warning);
+    await addInvites(invites);
+  }
+  return refresh();
 }
 
 onSubmit('create', async () => saveWallet({ invites: await allInvites(scanned.fedimint) }).then(refresh));
 onSubmit('rescue', async () => download('wallet.txt', encodeFedimintWallet(await findWallet())));
 
-onSubmit('protect', async ({ memorable, again, mail, ...identity }) => {
-  if (memorable !== again) throw new Error('The two entries of your memorable information differ.');
-  const wallet = await findWallet();
-  await wardkeep.protectWallet({ wallet, invite: scanned.guardians, identity, memorable, ...(mail && { mail }) });
-  await refresh();
-  return 'Your wallet is backed up.';
+onSubmit('protect', async ({ contact, ...identity }) => {
+  const request = { wallet: await findWallet(), invite: scanned.guardians, identity, contact };
+  return protectOrAsk({ ...request, lock: 'name', isNewSeed: await isNewSeed() });
 });
+onSubmit('anew', async (fields) => protectOrAsk({ ...fields, wallet: await findWallet(), lock: 'name' }));
+onSubmit('update', async ({ memorable }) => protect({ wallet: await findWallet(), memorable }));
 
-onSubmit('update', async ({ memorable }) => {
-  await wardkeep.protectWallet({ wallet: await findWallet(), memorable });
-  await refresh();
-  return 'Your backup is up to date.';
-});
-
-onSubmit('anew', async ({ memorable, again, insteadOf }) => {
+onSubmit('trust', () => protect(asked));
+onSubmit('sentence', async ({ memorable, again }) => {
   if (memorable !== again) throw new Error('The two entries of your memorable information differ.');
-  await wardkeep.protectWallet({ wallet: await findWallet(), memorable, insteadOf });
-  await refresh();
-  return 'Your wallet is backed up.';
+  return protect({ ...asked, lock: undefined, memorable });
+});
+onSubmit('decline', async () => {
+  endQuestion();
+  return 'This wallet has not joined. Use a new wallet for that federation.';
 });
 
 onSubmit('claim', async (identity) => {
   await wardkeep.restoreWallet({ app: APP, invite: scanned.guardians, identity, startsAgain: true });
   scanned = { fedimint: null, guardians: null };
-  await refresh();
+  return refresh();
 });
 
-onSubmit('open', async ({ memorable, backup }) => {
-  const step = await wardkeep.restoreWallet({ app: APP, memorable, backup });
+onSubmit('open', async ({ memorable, backup }) =>
+  useRestore(await wardkeep.restoreWallet({ app: APP, backup, ...(memorable && { memorable }) })),
+);
+
+async function useRestore(step) {
   if (step.status !== 'restored') return showRestore(step);
-  for (const { bytes } of step.others.flatMap(({ secrets }) => secrets)) bytes.wipe();
+  for (const { bytes } of [...step.others, ...step.doubted].flatMap(({ secrets }) => secrets)) bytes.wipe();
   // Other apps keep their backups.
-  for (const { isOfOtherApp, claimId, backupId, manifestId } of [...step.wallets, ...step.others])
+  for (const { isOfOtherApp, claimId, backupId, manifestId } of [...step.wallets, ...step.others, ...step.doubted])
     if (isOfOtherApp) await wardkeep.finishRecovery({ claimId, backupId, manifestId });
   const wallet = step.wallets.find(({ isSameApp, walletNumber }) => isSameApp && walletNumber === WALLET_NUMBER);
   if (wallet === undefined) {
-    await refresh();
+    await showState();
+    if (step.doubted.some(({ isOfOtherApp }) => !isOfOtherApp)) return 'Your money must move to a new wallet.';
     const [other] = step.wallets;
     return other?.app
       ? `Restore this backup in ${other.app}, with wallet number ${other.walletNumber}. Here it could look empty.`
@@ -192,11 +268,11 @@ onSubmit('open', async ({ memorable, backup }) => {
   }
   // If the page closes before this, the same claim opens the backup again. `checkWallets` then ends the restore.
   await saveWallet(wallet);
-  await refresh();
+  await showState();
   return wallet.takeOverError === undefined
     ? 'Your keys are back. Keep the old device until you see your money here.'
     : 'Your keys are back, but the old device may still control the backup. Keep it until you see your money here.';
-});
+}
 
 onSubmit('recheck', refresh);
 onSubmit('pasted', ({ text }) => useInvite(text.trim()));

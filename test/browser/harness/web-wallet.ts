@@ -8,7 +8,7 @@ import {
   type FedimintWallet,
   type IdentityInput,
 } from '@wardkeep/protocol/internal';
-import type { Page } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
 import { ROOT, runTool } from '#scripts/processes.mjs';
 import { approve, untilKnown } from '../../e2e/support/claims/index.js';
 import { waitFor, type Answer, type RunningFederation } from '../../e2e/harness/index.js';
@@ -46,6 +46,20 @@ export function webWalletSteps(current: () => { page: Page; federation: RunningF
 
   /** Claims, reloads, and has two guardians approve the case with the words that the page shows. */
   async function claimInPage(identity: IdentityInput): Promise<void> {
+    await approveInPage(identity);
+    await untilShown(current().page.getByRole('form', { name: 'Restore' }));
+  }
+
+  function untilShown(shown: Locator): Promise<unknown> {
+    return waitFor('the restore to go on', async () => {
+      await press('Check again');
+      await expect(current().page.getByRole('status').getByText('One moment')).toBeDetached();
+      return shown.isVisible();
+    });
+  }
+
+  /** @returns the claim's id */
+  async function approveInPage(identity: IdentityInput): Promise<string> {
     const { page, federation } = current();
     await submit('Claim', identity);
     await expectText('Approvals: 0 of 2');
@@ -57,11 +71,14 @@ export function webWalletSteps(current: () => { page: Page; federation: RunningF
     });
     await untilKnown(federation, claimId, [1, 2]);
     for (const index of [1, 2]) await approve(federation, index, claimId, identity);
-    await waitFor('the restore to be ready', async () => {
-      await press('Check again');
-      await expect(page.getByRole('status').getByText('One moment')).toBeDetached();
-      return page.getByRole('form', { name: 'Restore' }).isVisible();
-    });
+    return claimId;
+  }
+
+  /** The wallet offers a sentence only with its warning, which a bare Wardkeep invite brings. */
+  async function askForSentence(identity: IdentityInput): Promise<void> {
+    await paste(current().federation.plainInvite());
+    await submit('Back up', { ...identity, contact: 'anna@example.org' });
+    await expectText('They could take all the money in this wallet.');
   }
 
   /** Creates a wallet in a federation named Harbour, whose meta names the Wardkeep guardians, and backs it up. */
@@ -69,7 +86,8 @@ export function webWalletSteps(current: () => { page: Page; federation: RunningF
     await paste(invite);
     await press('Create a new wallet');
     await expectText(mint === 'mint' ? 'Harbour: 0 sats' : CAUSES.mintv2);
-    await submit('Back up', { ...identity, memorable: MEMORABLE, again: MEMORABLE });
+    await askForSentence(identity);
+    await submit('Sentence', { memorable: MEMORABLE, again: MEMORABLE });
     await expectText('Your wallet is backed up.');
   }
 
@@ -90,5 +108,16 @@ export function webWalletSteps(current: () => { page: Page; federation: RunningF
     return { text, wallet: parseFedimintWallet(utf8(text)) };
   }
 
-  return { press, expectText, paste, submit, claimInPage, createAndBackUp, restoreToFile };
+  return {
+    press,
+    expectText,
+    paste,
+    submit,
+    approveInPage,
+    untilShown,
+    claimInPage,
+    askForSentence,
+    createAndBackUp,
+    restoreToFile,
+  };
 }
