@@ -10,7 +10,7 @@ use wardkeep::{BoxError, ProtectWalletRequest, WalletRestore};
 async fn main() -> Result<(), BoxError> {
     let (step, folder, request): (String, String, ProtectWalletRequest) = serde_json::from_reader(std::io::stdin())?;
     let ProtectWalletRequest { wallet, invite, identity, memorable, .. } = request;
-    let owner = readme::Owner { invite: invite.unwrap(), identity: identity.unwrap(), memorable: memorable.unwrap() };
+    let owner = readme::Owner { invite: invite.unwrap(), identity: identity.unwrap(), memorable };
     let client = readme::start(&folder, &[7; 32]).await?;
     // The spec reads one file in place of a screen, and holds the loop with another.
     let wait = async |shown: &WalletRestore| {
@@ -25,7 +25,10 @@ async fn main() -> Result<(), BoxError> {
     };
     let result = match step.as_str() {
         "guardians" => json!(readme::guardians(&client, &owner.invite).await?),
-        "protect" => json!(readme::protect(&client, wallet, owner, "ada@example.org".into()).await?),
+        "protect" => {
+            let request = readme::first_backup(wallet, owner, "ada@example.org".into(), false);
+            json!(readme::protect(&client, request, |_| false).await?)
+        }
         "check" => json!(readme::check(&client, &[wallet], |_| true).await?),
         _ => json!(readme::restore(&client, &wallet.app, owner, step == "start-again", wait).await?),
     };

@@ -23,6 +23,7 @@ import {
   SharedTime,
   textOf,
   untilApproved,
+  untilReplicated,
 } from '../support/claims/index.js';
 import { RunningFederation, waitFor, type Answer } from '../harness/index.js';
 import { linkBuiltClone, runScriptAsUser } from './as-a-user.js';
@@ -232,9 +233,10 @@ describe("when a wallet maker runs the README's examples", () => {
       const host = {
         name: wallet.app,
         savedWallets: () => wallets,
-        consensusMeta: () => meta,
-        askOwner: () => ({ identity, mail, memorable }),
-        askMemorable: () => memorable,
+        askOwner: () => ({ invite: meta, identity, contact: mail }),
+        askTrust: () => ({ lock: undefined, memorable }),
+        askWords: () => ({ memorable }),
+        choose: () => ({ memorable }),
         show: ({ type }: Answer) => type !== 'no-warning' && shown.push(type) > 0,
         showRestore: ({ status }: Answer) => shown.push(status),
         saveAndRecover: (restored: object) => wallets.push(restored),
@@ -256,6 +258,32 @@ describe("when a wallet maker runs the README's examples", () => {
     expect(next).toMatchObject({ shown: ['waiting', 'restore-unfinished', 'restored'], wallets: [wallet] });
   });
 
+  it('backs up by name, asks only before a second federation, and sweeps what her number restores', async () => {
+    const { walletBackup } = await load('wallet');
+    const [identity, events, number] = [newIdentity(), [] as unknown[], '+254 712 345678'];
+    const record = (event: unknown) => events.push(event);
+    const [phone, next, first] = [newDevice(), newDevice(), { ...wallet, invites: invites.slice(1) }];
+    const host = {
+      name: wallet.app,
+      savedWallets: () => [first],
+      askOwner: () => ({ invite: { 'wardkeep:invite': invite }, identity, contact: number, isNewSeed: true }),
+      askTrust: ({ reason, consent }: Answer) => record(reason) && { consent },
+      show: () => true,
+      ...{ showError: record, showRestore: () => undefined, saveAndRecover: record, sweep: record },
+    };
+    await walletBackup(phone.store, host).check();
+    await walletBackup(phone.store, host).protect({ wallet });
+    await walletBackup(next.store, host).restore({ invite, identity, contact });
+    await approve(next, identity);
+    const match = { grounds: [{ kind: 'contact', stated: number }], lostAt: Date.now() };
+    const path = `/admin/v1/cases/${(await claimOf(next)).claimId}/backup-match`;
+    for (const index of [1, 2]) await federation.at(index).post(path, match);
+    await untilReplicated(federation);
+    await walletBackup(next.store, host).restore({});
+    expect(events).toMatchObject(['other-federation', { doubt: 'contact-only', walletsToSweep: [wallet] }]);
+    expect(await installed.checkWallets(next, [])).toEqual([]);
+  });
+
   it('updates a wallet with heirs after another has failed, and restores it beside one with other words', async () => {
     const { walletBackup } = await load('wallet');
     const [phone, next, identity, phrase] = [newDevice(), newDevice(), newIdentity(), 'a red kite over Chur'];
@@ -271,9 +299,11 @@ describe("when a wallet maker runs the README's examples", () => {
     const host = {
       name: wallet.app,
       savedWallets: () => [{ ...wallet, walletNumber: 9 }, wallet],
-      askMemorable: () => memorable,
-      askHeirsPhrase: () => phrase,
-      choose: (backups: Answer[]) => backups.find((each) => each.backupId === backupId),
+      askWords: ({ needsPhrase }: Answer) => ({ memorable, ...(needsPhrase && { phrase }) }),
+      choose: ({ backups }: Answer) => ({
+        backup: backups.find((each: Answer) => each.backupId === backupId).manifestId,
+        memorable,
+      }),
       show: () => true,
       ...{ showError: record, showRestore: record, saveAndRecover: record },
     };
