@@ -4,7 +4,6 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { backupIdField, type IdentityInput, kitIdOf, parsePaperCode } from '@wardkeep/protocol/internal';
 import type { Browser, Page } from 'playwright-core';
 import { RunningFederation } from '../e2e/harness/index.js';
-import { untilReplicated } from '../e2e/support/claims/index.js';
 import * as steps from './harness/index.js';
 
 const GRACE = { surname: 'Otieno', givenNames: 'Grace Achieng', dateOfBirth: '1971-01-01' };
@@ -32,12 +31,7 @@ async function look(name: string): Promise<void> {
   await page.setViewportSize(steps.SIZES.phone);
 }
 
-async function slipFor(identity: IdentityInput, phone?: string): Promise<{ code: string; link: string }> {
-  const { rows } = await federation.at(1).post('/admin/v1/member-list', { members: [{ ...identity, phone }] });
-  const slip = await federation.at(1).post(`/admin/v1/member-list/${rows[0].memberId}/slip`, {});
-  await untilReplicated(federation);
-  return slip;
-}
+const slipFor = (identity: IdentityInput, phone?: string) => steps.slipFor(federation, identity, phone);
 
 async function newPhone(link: string): Promise<void> {
   // Cheap phones are often set to American English, wherever they are.

@@ -13,11 +13,11 @@ import {
   Person,
   Reviewer,
   SIZES,
-  enterInvite,
+  enterSlip,
+  slipFor,
   typeIdentity,
   typeMemorable,
   typeNote,
-  passContact,
   addPerson,
 } from './harness/index.js';
 
@@ -91,14 +91,14 @@ afterAll(async () => {
 
 describe('when an owner leaves a seed and a will to one person', () => {
   it('reaches the letter within 8 screens, 12 fields and 800 words', async () => {
-    const { code } = await federation.createInvite();
+    const { code } = await slipFor(federation, OWNER, '+254712345678');
     const journey = await Journey.start(page);
     await follow(/^Plan your inheritance/);
     await heading('Who is your heir?');
     await typeIdentity(page, BEN);
     await look('beneficiary');
     await clickContinue(page);
-    await enterInvite(page, code, OWNER);
+    await enterSlip(page, code);
     await page.getByRole('textbox', { name: 'Wallet seed' }).fill(SEED);
     await clickContinue(page);
     await typeMemorable(page, MEMORABLE);
@@ -245,7 +245,6 @@ describe('when the owner has further backups', () => {
   it('makes a backup a will for a second beneficiary, without a phrase', async () => {
     await renewNote();
     await page.getByText('More options', { exact: true }).click();
-    await passContact(page);
     await page.getByLabel('Release only after my death').check();
     await expectText('You cannot recover a will.');
     await page.getByLabel('Ben Sample').uncheck();

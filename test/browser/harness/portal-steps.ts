@@ -1,6 +1,8 @@
 import { exportPlainState, type ClientContext } from '@wardkeep/client/internal';
 import type { IdentityInput } from '@wardkeep/protocol/internal';
 import type { Page } from 'playwright-core';
+import type { RunningFederation } from '../../e2e/harness/index.js';
+import { untilReplicated } from '../../e2e/support/claims/index.js';
 import type { Person } from './tab.js';
 
 /** Goes on to the next step. */
@@ -110,6 +112,28 @@ export async function enrolNote(page: Page, invite: string, { identity, memorabl
   await page.getByRole('heading', { name: 'Your backup is protected' }).waitFor();
 }
 
+/** Has the first guardian put a member on her list, and returns that member's slip. */
+export async function slipFor(
+  federation: RunningFederation,
+  identity: IdentityInput,
+  phone?: string,
+): Promise<{ readonly code: string; readonly link: string }> {
+  const { rows } = await federation.at(1).post('/admin/v1/member-list', { members: [{ ...identity, phone }] });
+  const slip = await federation.at(1).post(`/admin/v1/member-list/${rows[0].memberId}/slip`, {});
+  await untilReplicated(federation);
+  return slip;
+}
+
+/** Continues from a slip to the secret. Without `code`, the page has just opened the slip's link. */
+export async function enterSlip(page: Page, code?: string): Promise<void> {
+  if (code !== undefined) {
+    await page.getByLabel(/^Invite code/).fill(code);
+    await clickContinue(page);
+  }
+  await page.getByRole('radio', { name: 'A guardian, in person' }).check();
+  await clickContinue(page);
+}
+
 /** What a member enters when she enrols from her slip. */
 interface FromSlip {
   readonly seed: string;
@@ -123,12 +147,7 @@ interface FromSlip {
  * @param page - has just opened the slip's link, or shows the field for an invite if `code` is given
  */
 export async function enrolFromSlip(page: Page, { seed, contact }: FromSlip, code?: string): Promise<void> {
-  if (code !== undefined) {
-    await page.getByLabel(/^Invite code/).fill(code);
-    await clickContinue(page);
-  }
-  await page.getByRole('radio', { name: 'A guardian, in person' }).check();
-  await clickContinue(page);
+  await enterSlip(page, code);
   await page.getByRole('textbox', { name: 'Wallet seed' }).fill(seed);
   await clickContinue(page);
   await chooseName(page);

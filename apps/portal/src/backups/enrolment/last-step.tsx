@@ -113,7 +113,7 @@ export function LastStep(props: LastStepProps): React.JSX.Element {
     else showFirstFault();
   };
   const rest = (
-    <Stack gap="md">
+    <Stack gap="sm">
       <Review {...props} isWill={isWill} isByName={byName} delaySeconds={replaces?.delaySeconds} />
       {heirs === null ? null : <RenewedPeople plans={place.plans} heirs={heirs} />}
       {props.notice}

@@ -55,7 +55,7 @@ export function LockQuestion(props: Omit<MemorableFieldsProps, 'identity'>): Rea
       value={recovery.lock}
       onChange={(lock) => onRecovery({ ...recovery, lock })}
     >
-      <Stack gap="xs" my="xs">
+      <Stack gap="xs" mt="xs">
         {LOCKS.map((lock) => (
           <Radio
             key={lock}

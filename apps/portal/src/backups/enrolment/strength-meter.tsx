@@ -49,17 +49,16 @@ export function StrengthMeter({ strength: typed, federation }: StrengthMeterProp
   const width = `${String(Math.max(4, Math.min(100, (bits / FULL_BITS) * 100)))}%`;
   return (
     <div>
-      <Stack gap="xs" aria-live="polite">
-        <div className="portal-meter" data-level={level} aria-hidden>
-          <div style={{ width }} />
-        </div>
-        <Text fw={650}>{t(`strength.levels.${level}`)}</Text>
-        {warningList}
-        {level === 'name' ? <Text size="sm">{t('strength.collusionAtOnce', { needed })}</Text> : null}
-        {estimator === undefined && !isPending ? <Hint>{t('strength.rough')}</Hint> : null}
-      </Stack>
+      <div className="portal-meter" data-level={level} aria-hidden>
+        <div style={{ width }} />
+      </div>
       <details className="ward-details">
-        <summary>{t('strength.details')}</summary>
+        <summary>
+          <Text span fw={650} c="var(--mantine-color-text)" mr="xs" aria-live="polite">
+            {t(`strength.levels.${level}`)}
+          </Text>{' '}
+          <span>{t('strength.details')}</span>
+        </summary>
         <Stack gap="xs">
           <Text size="sm">{t('strength.alone')}</Text>
           {level === 'name' ? null : (
@@ -71,6 +70,11 @@ export function StrengthMeter({ strength: typed, federation }: StrengthMeterProp
           <Hint>{t('strength.credit')}</Hint>
         </Stack>
       </details>
+      <Stack gap="xs" aria-live="polite">
+        {warningList}
+        {level === 'name' ? <Text size="sm">{t('strength.collusionAtOnce', { needed })}</Text> : null}
+        {estimator === undefined && !isPending ? <Hint>{t('strength.rough')}</Hint> : null}
+      </Stack>
     </div>
   );
 }
