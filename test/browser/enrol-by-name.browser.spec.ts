@@ -1,9 +1,12 @@
 // @tier full
 /** Members with a phone and no mailbox enrol with nothing to remember. */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { enrol, recover } from '@wardkeep/client/internal';
+import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { backupIdField, type IdentityInput, kitIdOf, parsePaperCode } from '@wardkeep/protocol/internal';
 import type { Browser, Page } from 'playwright-core';
 import { RunningFederation } from '../e2e/harness/index.js';
+import * as claims from '../e2e/support/claims/index.js';
 import * as steps from './harness/index.js';
 
 const GRACE = { surname: 'Otieno', givenNames: 'Grace Achieng', dateOfBirth: '1971-01-01' };
@@ -164,8 +167,13 @@ describe('when her neighbour uses the same phone', () => {
     await openProtect();
     await steps.enrolFromSlip(page, { seed: `${'zoo '.repeat(11)}wrong` }, code);
     await steps.continueToKit(page);
-    expect(await page.locator('.portal-paper').count()).toBe(3);
-    expect(await page.locator('.portal-paper').last().locator('[data-kit-id]').count()).toBe(1);
+    const sheet = page.locator('.portal-paper');
+    expect(await sheet.innerText()).toContain('Wanjiru');
+    const ids = await page.locator('[data-kit-id]').allInnerTexts();
+    expect(ids).toHaveLength(1);
+    await page.getByLabel('Whose kit?').selectOption({ label: 'Juma Mwangi' });
+    expect(await sheet.innerText()).toContain('Mwangi');
+    expect(await sheet.innerText()).not.toContain(ids[0]);
     await steps.goToPath(page, '/backups');
     for (const name of ['Grace Achieng Otieno', 'Juma Mwangi', 'Neema Wanjiru']) await sees(`Belongs to ${name}`);
     await look('shared-list');
@@ -241,6 +249,47 @@ describe('when an owner has no slip, phone or email', () => {
       expect.stringMatching(/^Less strict: No sentence is needed/),
     );
     await look('sentence-dropped');
+  });
+});
+
+describe('when a recovery rested on her number alone', () => {
+  const identity = { ...GRACE, givenNames: 'Rehema' };
+
+  it('shows the task to move her funds, and leaves the backup off the kit', async () => {
+    const contact = '+254766000555';
+    const secrets = [{ label: 'Old wallet', kind: 'bip39', bytes: SecretBytes.from(utf8(SEED)) }];
+    await enrol(await claims.joinedDevice(federation), { identity, lock: 'name', contact, secrets });
+    const claim = await claims.claimAs(federation, identity, { approvedBy: [1, 2] });
+    const match = { grounds: [{ kind: 'contact', stated: contact }], lostAt: null };
+    await claims.untilReplicated(federation);
+    for (const index of [1, 2]) await federation.at(index).post(`/admin/v1/cases/${claim.claimId}/backup-match`, match);
+    await claims.untilReleasable(claim);
+    expect(await recover(claim.device, {})).toMatchObject({ doubt: 'contact-only' });
+    const person = await steps.Person.with(browser, { viewport: steps.SIZES.phone });
+    people.push(person);
+    page = await steps.importDeviceState(person, federation.home, claim.device);
+    await page.getByRole('link', { name: /^Move your funds to a new wallet/ }).click();
+    await sees('1 backup needs your attention.');
+    expect(await shownText()).not.toMatch(/Protected|Change or renew/);
+    await look('doubted');
+    await page.getByRole('link', { name: 'Recovery kit' }).click();
+    await heading('Recovery kit');
+    expect(await page.locator('[data-kit-id]').count()).toBe(0);
+  });
+
+  it('backs up her new seed with nothing from the old one, which she then closes', async () => {
+    await steps.goToPath(page, '/backups');
+    await steps.chooseForItem(page, 'Protect my new seed');
+    await page.getByRole('button', { name: /^Valley mint, for Rehema/i }).click();
+    await typeSeed(OTHER_SEED);
+    expect(await reach().inputValue()).toBe('');
+    await steps.chooseName(page);
+    await reach().fill('+254777000666');
+    await press('Protect it now');
+    await heading('Your backup is protected');
+    await steps.goToPath(page, '/backups');
+    await steps.hold(page, 'I have moved it all');
+    await sees(/^Protected: 3 of 3/);
   });
 });
 

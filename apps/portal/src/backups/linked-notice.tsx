@@ -7,11 +7,12 @@ export function LinkedNotice(props: {
   readonly text: string;
   readonly action: string;
   readonly to: string;
+  readonly state?: object;
 }): React.JSX.Element {
   return (
     <Alert role="note" color="yellow" variant="light" icon={<Icon name="warning" />}>
       {props.text}{' '}
-      <Anchor inherit c="inherit" underline="always" component={Link} to={props.to}>
+      <Anchor inherit c="inherit" underline="always" component={Link} to={props.to} state={props.state}>
         {props.action}
       </Anchor>
     </Alert>

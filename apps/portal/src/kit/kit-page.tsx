@@ -1,4 +1,4 @@
-import { Alert, Button } from '@mantine/core';
+import { Alert, Button, NativeSelect } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import type { BackupOverview, FederationView } from '@wardkeep/client/browser';
 import type { IdentityInput } from '@wardkeep/protocol/internal';
@@ -10,6 +10,7 @@ import { ownerNameOf } from '../backups/enrolment/enrolled-identity.js';
 import { useOverview } from '../device/use-overview.js';
 import { ownDigestQuery } from '../offline-copy/kept-portal.js';
 import { Absent } from '../shell/absent.js';
+import { fullName } from '../shell/full-name.js';
 import { Problem } from '../shell/problem.js';
 import { Waiting } from '../shell/waiting.js';
 import { type Arrival, EnrolledNotices } from './enrolled-notices.js';
@@ -85,18 +86,27 @@ function Kit(props: {
   const record = useRecordPrinting();
   const [now] = useState(Date.now);
   const backupIds = backups.map(({ backupId }) => backupId);
-  const sheetOf = (hers: readonly BackupOverview[]): Sheet => ({
-    owner: hers.flatMap(({ backupId }) => choice.findOwner(backupId) ?? [])[0] ?? null,
-    backupIds: hers.filter(belongsOnKit).map(({ backupId }) => backupId),
-    hasSentence: hers.length === 0 || hers.some(({ lock }) => lock !== 'name'),
+  const sheetOf = (items: readonly BackupOverview[]): Sheet => ({
+    owner: items.flatMap(({ backupId }) => choice.findOwner(backupId) ?? [])[0] ?? null,
+    backupIds: items.filter(belongsOnKit).map(({ backupId }) => backupId),
+    hasSentence: items.length === 0 || items.some(({ lock }) => lock !== 'name'),
   });
-  // Each person gets her own ids, also if the names are left out.
-  const groups = backups.length === 0 ? [[]] : groupByOwner(backups, ownerNameOf, now).map(({ items }) => items);
+  const people = groupByOwner(backups, ownerNameOf, now);
+  const [wanted, setWanted] = useState(
+    () => arrival.backupId ?? backups.find((backup) => kitNeedOf(backup) === 'required')?.backupId,
+  );
+  // Ids are for their owner alone, and one person's download must not end another's task.
+  const isShared = people.length > 1 && backups.some(belongsOnKit);
+  const chosen = people.find(({ items }) => items.some(({ backupId }) => backupId === wanted)) ?? people[0];
+  const hers = (isShared ? chosen?.items : undefined) ?? backups;
+  const groups = isShared || people.length === 0 ? [hers] : people.map(({ items }) => items);
   const sheets = [...new Map(groups.map(sheetOf).map((sheet) => [JSON.stringify(sheet), sheet]))];
-  const isRequired = backups.some((backup) => kitNeedOf(backup) === 'required');
-  const [wasRequired] = useState(isRequired);
-  const added = backups.find(({ backupId }) => backupId === arrival.backupId);
-  const onUsed = (): void => record(federation, 'kit', sheetOf(backups).backupIds);
+  const isRequired = hers.some((backup) => kitNeedOf(backup) === 'required');
+  const [required] = useState(() => backups.filter((backup) => kitNeedOf(backup) === 'required'));
+  const wasRequired = hers.some(({ backupId }) => required.some((each) => each.backupId === backupId));
+  const added = hers.find(({ backupId }) => backupId === arrival.backupId);
+  const ids = sheetOf(hers).backupIds;
+  const onUsed = (): void => record(federation, 'kit', ids);
   return (
     <Page
       title={t(isRequired ? 'kit.requiredTitle' : 'kit.title')}
@@ -108,6 +118,18 @@ function Kit(props: {
         </Alert>
       ) : null}
       {wasRequired ? <EnrolledNotices arrival={arrival} /> : null}
+      {isShared ? (
+        <NativeSelect
+          size="md"
+          label={t('kit.whose')}
+          value={hers[0]?.backupId}
+          data={people.map(({ owner, items }) => ({
+            value: items[0]?.backupId ?? '',
+            label: owner === null ? '' : fullName(owner),
+          }))}
+          onChange={(event) => setWanted(event.currentTarget.value)}
+        />
+      ) : null}
       {backupIds.length === 0 ? null : (
         <NameOption choice={choice} unnamed={sheets[0]?.[1].owner === null ? backupIds : []} />
       )}
@@ -117,12 +139,12 @@ function Kit(props: {
           <KitSheet key={key} federation={federation} sheet={sheet} />
         ))}
       </Papers>
-      {added === undefined || added.heirs === null || isRequired ? null : (
+      {added === undefined || added.heirs === null || isRequired || !wasRequired ? null : (
         <Button size="lg" component={Link} to={`/inheritance/letters?backup=${added.backupId}`}>
           {t('family.toLetters')}
         </Button>
       )}
-      <Button size="lg" variant="default" component={Link} to={`/kit/${federation.federationId}/split`}>
+      <Button size="lg" variant="default" component={Link} to={`/kit/${federation.federationId}/split`} state={{ ids }}>
         {t('split.open')}
       </Button>
       <Button size="lg" variant="light" component={Link} to="/backups">
@@ -142,7 +164,7 @@ function Enrolled({ arrival }: { readonly arrival: Arrival }): React.JSX.Element
       </div>
       <Page title={t('kit.doneTitle')} text={t('kit.doneText')}>
         <EnrolledNotices arrival={arrival}>
-          <Button size="lg" component={Link} to=".">
+          <Button size="lg" component={Link} to="." state={{ backupId: arrival.backupId }}>
             {t('kit.get')}
           </Button>
         </EnrolledNotices>

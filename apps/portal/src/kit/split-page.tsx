@@ -1,17 +1,23 @@
 import { Button, Group, NativeSelect, Stack, Text, Textarea, Title } from '@mantine/core';
 import type { FederationView } from '@wardkeep/client/browser';
 import { systemRng } from '@wardkeep/crypto/internal';
-import { encodePaperKit, KIT_NOTE_CHARACTERS, KitError, type KitSheet, splitKit } from '@wardkeep/protocol/internal';
+import {
+  type BackupId,
+  encodePaperKit,
+  KIT_NOTE_CHARACTERS,
+  KitError,
+  type KitSheet,
+  splitKit,
+} from '@wardkeep/protocol/internal';
 import { AS_TYPED, Form, Icon, Page, PublicWords, QrCode } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Link, useParams } from 'react-router';
+import { Link, useLocation, useParams } from 'react-router';
 import { useOverview } from '../device/use-overview.js';
 import { Absent } from '../shell/absent.js';
 import { Problem } from '../shell/problem.js';
 import { Waiting } from '../shell/waiting.js';
 import { codeInSplitKit, kitContent } from './kit-content.js';
-import { belongsOnKit } from './kit-need.js';
 import { PaperActions, Papers } from './paper-actions.js';
 import { WhereToOpen } from './paper-sheet.js';
 import { useRecordPrinting } from './use-record-printing.js';
@@ -60,9 +66,8 @@ function SplitSheet({ sheet, federation, home }: SplitSheetProps): React.JSX.Ele
 function Split({ federation }: { readonly federation: FederationView }): React.JSX.Element {
   const { t } = useTranslation('later');
   const record = useRecordPrinting();
-  const backupIds = (useOverview().data?.backups ?? [])
-    .filter((backup) => backup.federationId === federation.federationId && belongsOnKit(backup))
-    .map(({ backupId }) => backupId);
+  // The kit's page says whose ids these are.
+  const { ids: backupIds = [] } = (useLocation().state ?? {}) as { readonly ids?: readonly BackupId[] };
   const [count, setCount] = useState(3);
   const [needed, setNeeded] = useState(2);
   const [note, setNote] = useState('');

@@ -26,6 +26,11 @@ describe('itemOf', () => {
     ['heirsBlocked', { areHeirsBlocked: true }, {}],
     ['noSpare', { isUnderHeld: true }, { hasNoSpare: true }],
     ['outdated', {}, { hasLaterRound: true }],
+    ['held', {}, { lock: 'name' }],
+    ['needsKit', {}, { lock: 'name', needsKit: true }],
+    ['doubted', {}, { lock: 'name', needsKit: true, doubt: 'contact-only' }],
+    ['disowned', {}, { lock: 'name', doubt: 'several-keys', isDisowned: true }],
+    ['deleted', { deletedFrom: 9 }, { lock: 'name', doubt: 'after-loss', endsAt: 9 }],
   ])('gives %s for the health %j and the backup %j', (state, health, backup) => {
     expect(item(health, backup).state).toBe(state);
   });

@@ -28,7 +28,14 @@ export function NextStepSection(props: Listed & NextStep): React.JSX.Element | n
     moved: <MovedNotice federation={federation} />,
     checkIn: <CheckIns backups={overview.backups} federation={federation} />,
     change: <UnfinishedChanges only={(change) => changes.some((each) => each.backupId === change.backupId)} />,
-    kit: <LinkedNotice text={t('kit.outdated')} action={t('kit.get')} to={`/kit/${federation.federationId}`} />,
+    kit: (
+      <LinkedNotice
+        text={t('kit.outdated')}
+        action={t('kit.get')}
+        to={`/kit/${federation.federationId}`}
+        state={{ backupId: step?.backupId }}
+      />
+    ),
     mail: warnings,
     keyFile: <StorageWarning isStep />,
     warnings,

@@ -110,7 +110,13 @@ function Letters(props: {
       />
       <Group gap="sm">
         {isNew && recoverable !== undefined ? (
-          <Button size="lg" variant="default" component={Link} to={`/kit/${recoverable.backup.federationId}`}>
+          <Button
+            size="lg"
+            variant="default"
+            component={Link}
+            to={`/kit/${recoverable.backup.federationId}`}
+            state={{ backupId: recoverable.backup.backupId }}
+          >
             {t('letters.kit')}
           </Button>
         ) : null}
