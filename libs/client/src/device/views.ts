@@ -26,7 +26,7 @@ import {
 import { exposuresOf, type Exposure } from '../owner/answers.js';
 import { pendingActsOf, type PendingAct } from '../owner/acts/pending-acts.js';
 import { doneVetoesOf, type DoneVeto } from '../owner/veto.js';
-import { mailOf, type OwnMail } from '../owner/confirm-mail.js';
+import { contactOf, mailOf, type OwnMail } from '../owner/confirm-mail.js';
 import { membershipView, type FederationView } from './federation-view.js';
 import { isFinished } from '../claimant/claim/erased-secrets.js';
 import { sentDetailsOf, type SentDetails } from '../claimant/claim/sent-details.js';
@@ -34,13 +34,13 @@ import { findObstacle, type RenewalObstacle } from '../owner/enrolment/stored-en
 import { finishesByItself } from '../owner/finish-enrolments.js';
 import { hasLaterRound } from '../owner/vault-share/rounds.js';
 import { unfinishedChangesIn, type UnfinishedChange } from '../owner/life-events/unfinished-changes.js';
-import { getOwnerKey, hasSideKey } from '../owner/owner-key.js';
-import { lastAttendedAt } from '../owner/signs-of-life.js';
+import { hasSideKey } from '../owner/owner-key.js';
+import { lastSignedAt } from '../owner/signs-of-life.js';
 import { hasNameLock } from '../owner/version-locks.js';
 import { isUnopenedWill } from '../owner/unopened-will.js';
 import { lacksSpare } from '../owner/enrolment/spare.js';
 import { reportedCorrection } from '../core/clock-correction.js';
-import { readPendingBeneficiaries, readPlan } from '../owner/read-policy.js';
+import { readPendingBeneficiaries } from '../owner/read-policy.js';
 import { isSealedFor } from '../owner/enrolment/stage-and-commit.js';
 
 /** The device state without secrets. */
@@ -238,12 +238,6 @@ export async function deviceOverview(context: ClientContext): Promise<DeviceOver
   };
 }
 
-async function contactOf(state: DeviceState, backup: StoredBackup): Promise<Pick<BackupOverview, 'contact'>> {
-  if (!state.owners.some(({ key }) => key === backup.ownerKey)) return {};
-  const { contact = '' } = (await readPlan(backup, getOwnerKey(state, backup)))?.owner ?? {};
-  return contact === '' ? {} : { contact };
-}
-
 export function claimOverview(claim: DeviceState['claims'][number]): ClaimOverview {
   const { federationId, claimId, openedAt, status = 'open', attempts } = claim;
   return {
@@ -302,10 +296,4 @@ function backupOverview(
     isWill: recovery === undefined,
     ...(isUnopenedWill(backup) && { isUnopenedWill: true }),
   };
-}
-
-/** A take-over dates from its key. */
-function lastSignedAt(backup: StoredBackup, { owners }: DeviceState): number {
-  const heldSince = owners.find(({ key }) => key === backup.ownerKey)?.createdAt ?? 0;
-  return Math.max(heldSince, lastAttendedAt(backup));
 }

@@ -15,6 +15,13 @@ export interface OwnMail {
   readonly isFromContact?: boolean;
 }
 
+/** Reads a backup's contact text from the state. It is left out if it is empty, or this device cannot decrypt the plan. */
+export async function contactOf(state: DeviceState, backup: StoredBackup): Promise<{ readonly contact?: string }> {
+  if (!state.owners.some(({ key }) => key === backup.ownerKey)) return {};
+  const { contact } = ((await readPlan(backup, getOwnerKey(state, backup))) ?? EMPTY_PLAN).owner;
+  return contact === '' ? {} : { contact };
+}
+
 /** Reads a backup's warning address from the state; null if there is none or this device cannot decrypt the plan. */
 export async function mailOf(state: DeviceState, backup: StoredBackup): Promise<OwnMail | null> {
   if (!state.owners.some(({ key }) => key === backup.ownerKey)) return null;

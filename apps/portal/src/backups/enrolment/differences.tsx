@@ -42,6 +42,7 @@ export function Differences({ differences, order = 2 }: DifferencesProps): React
     ...(subject === 'memorable' && change !== 'loosened'
       ? [t(change === 'added' ? 'differences.onlyNewSeed' : 'differences.typedTwice')]
       : []),
+    ...(subject === 'memorable' && change === 'loosened' ? [t('differences.stillNeeded')] : []),
     ...(subject === 'phrase' && change === 'replaced' ? [t('differences.newPhrase')] : []),
   ];
   return (
