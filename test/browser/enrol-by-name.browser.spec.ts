@@ -112,7 +112,8 @@ describe('when a member opens her slip', () => {
     await look('kit-by-name');
     await steps.textOfDownload(page, 'Download');
     await steps.goToPath(page, '/backups');
-    await expect(steps.showStep(page, 'kit')).rejects.toThrow('kit is not among the steps');
+    await steps.showStep(page, 'keyFile');
+    expect(await shownText()).not.toContain('Other things to do');
   });
 
   it('changes her number as she dials it at home', async () => {

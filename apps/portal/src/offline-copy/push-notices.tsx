@@ -8,7 +8,7 @@ import { pushQuery } from './push-query.js';
 const isShort = ({ confirmed, wanted }: PushReach): boolean => confirmed < wanted;
 
 function Reach({ reach }: { readonly reach: PushReach }): React.JSX.Element {
-  const { t } = useTranslation();
+  const { t } = useTranslation('later');
   const { confirmed: count, total, wanted, name } = reach;
   return (
     <Alert color={isShort(reach) ? 'yellow' : 'ward'} role="status">
@@ -19,7 +19,7 @@ function Reach({ reach }: { readonly reach: PushReach }): React.JSX.Element {
 
 /** Turns on push notifications about claims, and shows how many guardians can send them. */
 export function PushNotices(): React.JSX.Element | null {
-  const { t } = useTranslation();
+  const { t } = useTranslation('later');
   const push = useQuery(pushQuery);
   const state = push.isError ? 'failed' : push.data;
   if (state === undefined || state === 'unavailable') return null;

@@ -21,7 +21,7 @@ interface FingerprintCheckProps {
 /** The twelve public words, with the box that confirms the comparison. */
 export function FingerprintWords(props: FingerprintCheckProps): React.JSX.Element {
   const { federation, mustCompare, paper, checked, onChange } = props;
-  const { t } = useTranslation();
+  const { t } = useTranslation('later');
   const hasEarlierWords = (federation.earlierFingerprints ?? []).length > 0;
   const withoutPaper = hasEarlierWords ? 'federation.paper.unscanned' : 'federation.fingerprintText';
   const compared = hasEarlierWords ? 'federation.comparedOrPrinted' : 'federation.compared';
@@ -48,7 +48,7 @@ export function FingerprintWords(props: FingerprintCheckProps): React.JSX.Elemen
 
 /** A federation's name, guardians and fingerprint. */
 export function FingerprintCheck(props: FingerprintCheckProps): React.JSX.Element {
-  const { t } = useTranslation();
+  const { t } = useTranslation('later');
   const { federation } = props;
   const { guardians, approvalThreshold: approvals } = federation.size;
   return (
@@ -86,7 +86,7 @@ export function FederationCheck({
 
 /** A guardian who is asked about an old paper reads out today's words. */
 function CurrentWords({ federation }: { readonly federation: FederationView }): React.JSX.Element {
-  const { t } = useTranslation();
+  const { t } = useTranslation('later');
   return (
     <details className="ward-details">
       <summary>{t('federation.current')}</summary>
@@ -102,7 +102,7 @@ function CurrentWords({ federation }: { readonly federation: FederationView }): 
 
 /** Papers printed before a reshare show an earlier fingerprint. */
 function EarlierWords({ federation }: { readonly federation: FederationView }): React.JSX.Element | null {
-  const { t } = useTranslation();
+  const { t } = useTranslation('later');
   const { earlierFingerprints = [] } = federation;
   if (earlierFingerprints.length === 0) return null;
   return (

@@ -16,7 +16,7 @@ const wordsOf = (text: string): string => (text.toLowerCase().match(/[\p{L}\p{M}
 
 /** A name as it was typed, and also as guardians will store it if that has other letters: without a title, or in Latin ones. */
 export function StoredName({ identity, normalized, children }: StoredNameProps): React.JSX.Element {
-  const { t } = useTranslation();
+  const { t } = useTranslation('later');
   const { display, warnings } = normalized;
   const typed = readableIdentity({ identity, display });
   const stored = readableDisplay(display);
