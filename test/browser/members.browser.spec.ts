@@ -219,7 +219,7 @@ describe('one member', () => {
     await press('Confirm the change');
     await steps.stepUpIfAsked(page, page.getByText('Their backup is under Amina Okello'));
     await press('Make a new slip');
-    await sees('Scan this code with the phone that has your backup.');
+    await sees('choose “Change my name”');
     expect(parsePaperCode(await steps.copySlipLink(slipOf('Amina Otieno'))).owner?.surname).toBe('Otieno');
     await reviewer.look(page, 'members-renamed');
   });

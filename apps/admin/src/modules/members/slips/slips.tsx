@@ -40,8 +40,8 @@ const Slip = memo(function Slip({ member, slip }: MemberSlip): React.JSX.Element
             <strong>{t(`memberList.slip.purpose.${purpose}`, { federation })}</strong>
           </p>
           <ol>
-            <li>{t(`memberList.slip.scan.${purpose}`)}</li>
-            <li>{t('memberList.slip.check', { home })}</li>
+            <li>{t(`memberList.slip.first.${purpose}`, { home })}</li>
+            <li>{t(`memberList.slip.second.${purpose}`, { home })}</li>
             <li>{t('memberList.slip.follow')}</li>
           </ol>
           <p>{t('memberList.slip.keep', { date: format.date(slip.expiresAt) })}</p>
