@@ -47,6 +47,7 @@ export * from './claims/claim-contact.js';
 export * from './claims/claim-parcel.js';
 export * from './claims/claim.js';
 export * from './claims/claimant-events.js';
+export * from './claims/claimant-facts.js';
 export * from './claims/claimant-step.js';
 export * from './claims/claimant-turns.js';
 export * from './claims/dispute.js';

@@ -34,7 +34,6 @@ import { keyHistory } from '../api/case-overrides.js';
 import { caseQuery } from '../api/case-query.js';
 import { casesQuery, casesResponse, caseView, openedEvidence } from '../api/cases.js';
 import { checklistsResponse } from '../api/checklists.js';
-import { deathNoticeRequest, deathNoticeResponse, deathNoticesResponse } from '../api/death-notices.js';
 import { assigneeRequest } from '../api/operators.js';
 import { dismissalRequest } from '../api/case-objections.js';
 
@@ -290,22 +289,5 @@ export const ADMIN_CASES_API = {
     summary: 'List the verification checklists',
     access: VIEWER,
     response: checklistsResponse,
-  },
-  deathNotices: {
-    method: 'GET',
-    path: '/admin/v1/death-notices',
-    summary: 'List death notices',
-    access: VIEWER,
-    response: deathNoticesResponse,
-  },
-  tellDeath: {
-    method: 'POST',
-    path: '/admin/v1/death-notices',
-    summary: 'Record a death notice',
-    access: CASE_OFFICER,
-    stepUp: true,
-    body: deathNoticeRequest,
-    status: 201,
-    response: deathNoticeResponse,
   },
 } as const satisfies RouteTable;

@@ -1,6 +1,7 @@
 /** The routes of the admin listener and the console, by name. */
 import type { BodyOf, RequestOf, ResponseOf } from '@wardkeep/protocol/internal';
 import { ADMIN_CASES_API } from './admin-cases.js';
+import { ADMIN_DEATHS_API } from './admin-deaths.js';
 import { ADMIN_COPY_EVIDENCE_API } from './admin-copy-evidence.js';
 import { ADMIN_ERASURES_API } from './admin-erasures.js';
 import { ADMIN_FEDERATION_API } from './admin-federation.js';
@@ -21,6 +22,7 @@ export type AdminApi = typeof ADMIN_SETUP_API &
   typeof ADMIN_MEMBER_LIST_API &
   typeof ADMIN_RESHARES_API &
   typeof ADMIN_CASES_API &
+  typeof ADMIN_DEATHS_API &
   typeof ADMIN_ERASURES_API &
   typeof ADMIN_COPY_EVIDENCE_API &
   typeof ADMIN_NOTIFICATIONS_API &
@@ -35,6 +37,7 @@ export const ADMIN_API: AdminApi = {
   ...ADMIN_MEMBER_LIST_API,
   ...ADMIN_RESHARES_API,
   ...ADMIN_CASES_API,
+  ...ADMIN_DEATHS_API,
   ...ADMIN_ERASURES_API,
   ...ADMIN_COPY_EVIDENCE_API,
   ...ADMIN_NOTIFICATIONS_API,

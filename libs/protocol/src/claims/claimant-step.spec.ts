@@ -1,6 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { FederationSize } from '../membership/federation-size.js';
-import { type ClaimantFacts, type ClaimantItem, findClaimantStep } from './claimant-step.js';
+import type { ClaimantFacts, ClaimantItem } from './claimant-facts.js';
+import { findClaimantStep } from './claimant-step.js';
 import { claimantMailTurns, withPeerProgress } from './claimant-turns.js';
 
 const DAY = 86_400_000;

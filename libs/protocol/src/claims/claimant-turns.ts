@@ -1,7 +1,7 @@
 /** How guardians agree on the dates in a claimant's mail, and on who sends it (docs/protocol/claims.md). */
 import { decodeBase64url } from '@wardkeep/crypto/internal';
 import type { FederationSize } from '../membership/federation-size.js';
-import type { ClaimantItem } from './claimant-step.js';
+import type { ClaimantItem } from './claimant-facts.js';
 
 /** One node's view of a backup's wait. */
 export type ItemProgress = Pick<ClaimantItem, 'backupId' | 'opensAt' | 'opensAtBeforeBounce' | 'isOpened'>;
