@@ -127,7 +127,10 @@ describe('when members enrol from slips', () => {
     const { claimId, backups } = await caseOf(newcomer, PETER);
     const [original] = (await caseOn(federation, 1, claimId)).backups;
     const invitedBy = { guardian: 'Guardian 1', isSlip: true };
-    expect(backups).toMatchObject([{ invitedBy, firstEnrolledAt: original.firstEnrolledAt }]);
+    expect(backups).toMatchObject([{ invitedBy }]);
+    // A founder counts from the commit's arrival, and a newcomer from its signatures, not from the copy.
+    expect(backups[0].firstEnrolledAt).toBeLessThanOrEqual(original.firstEnrolledAt);
+    expect(backups[0].firstEnrolledAt).toBeGreaterThan(original.firstEnrolledAt - 60_000);
 
     await untilHonoured(present, unused);
     const device = await joined(unused);

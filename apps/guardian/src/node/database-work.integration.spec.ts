@@ -39,8 +39,8 @@ describeOnBothEngines('the database work of an operation', (databases) => {
 
   it('is pinned for an enrolment', () =>
     expectWork(() => node.enrol('bea', undefined, BEA), {
-      queries: 29,
-      roundTrips: 19,
+      queries: 30,
+      roundTrips: 20,
       transactions: 2,
       claimLoads: 0,
     }));

@@ -243,7 +243,9 @@ export async function buildRecoveryNode(
       const rows = Array.from({ length: many - there }, () => {
         return { ...like, id: encodeBase64url(systemRng.bytes(32)), conflict_key: null };
       });
-      if (rows.length > 0) await db.write((tx) => this.statementRows.insertNew(tx, rows));
+      // SQLite limits the values in one query.
+      for (let at = 0; at < rows.length; at += 1000)
+        await db.write((tx) => this.statementRows.insertNew(tx, rows.slice(at, at + 1000)));
     },
 
     async count(table: string, where = '1 = 1'): Promise<number> {
