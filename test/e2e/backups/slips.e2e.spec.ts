@@ -79,6 +79,15 @@ describe('when members enrol from slips', () => {
     expect(similarMembers).toEqual([{ memberId: grace, identity: GRACE, differs: ['name'] }]);
     await untilApproved(federation, { claimId }, [2], 1);
     expect(await caseOn(federation, 2, claimId)).not.toHaveProperty('similarMembers');
+
+    const viewer = { name: 'vera', password: 'five quiet owls on a copper roof' };
+    await inviter.post('/admin/v1/operators', { ...viewer, role: 'viewer' });
+    const login = { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(viewer) };
+    const { token } = (await (await fetch(`${inviter.adminUrl}/admin/v1/login`, login)).json()) as { token: string };
+    const headers = { authorization: `Bearer ${token}` };
+    const shown = await (await fetch(`${inviter.adminUrl}/admin/v1/cases/${claimId}`, { headers })).json();
+    expect(shown).toMatchObject({ claimId });
+    expect(shown).not.toHaveProperty('similarMembers');
   });
 
   it('needs no slip after a recovery, except for a new name', async () => {

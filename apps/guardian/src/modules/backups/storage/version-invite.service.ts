@@ -47,7 +47,7 @@ export class VersionInviteService {
     const chosen =
       [presented, underName.filter(isOwn), underName].flatMap(inOrder).find(isSlip) ??
       [held.filter(isOwn), presented, held].flatMap(inOrder).find(isOpenInvite);
-    if (chosen === undefined || chosen.invite_id === null) return;
+    if (typeof chosen?.invite_id !== 'string') return;
     const { invite_id, issuer_index } = chosen;
     await this.rows.insert(tx, { manifest_id: manifest.id, invite_id, issuer_index, is_slip: Number(isSlip(chosen)) });
   }
