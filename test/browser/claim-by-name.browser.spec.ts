@@ -97,7 +97,7 @@ beforeAll(async () => {
   await inHerLifetime(async () => {
     [browser, federation] = await Promise.all([
       launchChromium(),
-      RunningFederation.found({ inProcess: true, guardians: 3 }),
+      RunningFederation.found({ inProcess: true, guardians: 3, policies: { inheritanceWaitingSeconds: 1 } }),
     ]);
     await enrolByName(DEAD);
     robbed = await enrolByName(ROBBED);
@@ -272,7 +272,7 @@ it('opens a backup by name, and then asks for the sentence of another', async ()
   await expectText(page, '2 of 2 restored');
 });
 
-it('matches an executor in the meeting of his approval, on the number of the deceased', async () => {
+it('matches an executor in the meeting of his approval, and tells him to move the money', async () => {
   const heir = person('Peter');
   const { claimId, device } = await claimAs(federation, DEAD, { heir: { identity: heir } });
   await untilKnown(federation, claimId, [2]);
@@ -291,7 +291,16 @@ it('matches an executor in the meeting of his approval, on the number of the dec
   await admin.getByLabel('This backup belonged').check();
   await nextStep(admin, 'Identify the heirs');
   expect(await textOf(admin)).not.toMatch(WORDS);
+  for (const kind of ['identity', 'death', 'appointment']) await admin.getByLabel(`On paper: proof of ${kind}`).check();
   await reviewer.look(admin, 'by-name-heirs');
+  await signCase(admin, 'Hold to sign match');
+  const [{ seen, backups }] = (await caseOn(federation, 1, claimId)).heirs.matches;
+  await federation.at(2).post(`/admin/v1/cases/${claimId}/match`, { seen, backups });
+  await untilTitle(page, 'Ready to open');
+  expect(await textOf(page)).not.toMatch(WORDS);
+  expect(await openByName(page)).toBe(SEED);
+  await expectText(page, 'Move any money to a new wallet now');
+  await reviewer.look(page, 'by-name-heir-doubt');
 });
 
 it('has no fault on any screen', () => {
