@@ -1,10 +1,13 @@
 import { Fieldset } from '@mantine/core';
 import type { CaseView } from '@wardkeep/operator';
+import { MATCH_GROUNDS } from '@wardkeep/protocol/internal';
 import { useTranslation } from 'react-i18next';
+import { useFederation } from '../../../api/queries.js';
 import { AskTheOwner, BackupEvidence, ownerActsOn } from '../backup-evidence.js';
 import { shortIdOf } from '../by-name/short-ids.js';
 import { currentVersions } from '../case-state.js';
 import { WillsEvidence } from '../case-wills.js';
+import { isNameOnGrounds } from './matching.js';
 import { ClaimantCard, useMeeting } from './meeting.js';
 import type { Step } from './steps.js';
 
@@ -15,7 +18,12 @@ export function useSecondMeeting(
   intro: Pick<Step, 'title' | 'content'>,
 ) {
   const { t } = useTranslation();
-  const { method, papers, body } = useMeeting(caseView);
+  const self = useFederation().data?.self;
+  const approval = caseView.votes.find(({ guardian, counts }) => counts && guardian === self);
+  // A name that no document shows rests on the ground that this guardian gave for it in her approval.
+  const ground = MATCH_GROUNDS.find((each) => approval?.documents.includes(`former name: ${each}`));
+  const { method, papers, body: met } = useMeeting(caseView, { offersGrounds: ground !== undefined });
+  const body = isNameOnGrounds(met) ? { ...met, formerName: { ...met.formerName, proof: ground } } : met;
   const backups = caseView.backups
     .filter(({ backupId }) => backupIds.includes(backupId))
     .filter((each) => each.unclaimable !== 'replaced' || currentVersions(caseView).includes(each));
