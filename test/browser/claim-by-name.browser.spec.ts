@@ -206,10 +206,12 @@ describe('a member whom guardians match later, on her number alone', () => {
   });
 
   it('is led to a new seed until she closes the backup', async () => {
-    await followLink(page, 'I have saved everything');
-    await expect(page.getByRole('link', { name: 'Protect my new seed' })).toBeVisible();
-    await goHome(page);
+    page = await people.at(-1)!.replace(page, federation.home);
     await page.getByRole('link', { name: /to a new wallet/ }).click();
+    await followLink(page, 'Protect my new seed');
+    await reviewer.look(page, 'by-name-new-seed');
+    expect(await page.getByLabel(/^Invite code/).count()).toBe(0);
+    await goToPath(page, '/backups');
     await hold(page, 'I have moved it all');
     await page.getByRole('link', { name: 'Protect my new seed' }).waitFor({ state: 'hidden' });
     await goHome(page);

@@ -5,6 +5,7 @@ import { ConfirmByHold } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { useTask } from '../../device/use-task.js';
+import { finishOpened } from '../../recovery/finish-opened.js';
 import { TooFewNotice } from '../too-few-notice.js';
 
 const STEPS = ['wallet', 'protect', 'move'] as const;
@@ -21,6 +22,7 @@ export function DoubtedItem(props: {
   const answer = (given: 'moved' | 'not-mine'): void =>
     void task.run(async (client, options) => {
       await client.answerDoubt(backup.backupId, given, options);
+      await finishOpened(client, backup.backupId, options);
       await queries.invalidateQueries({ queryKey: ['check-up', federation.federationId] });
     });
   if (backup.isDisowned === true) return <Text>{t('list.doubted.disowned')}</Text>;
