@@ -147,7 +147,7 @@ describe('a community without mailboxes', () => {
     const neighbour = clientContext({ store: memoryStore() });
     await join(neighbour, slipOf(NEIGHBOUR));
     await expect(enrol(neighbour, { ...planted, secrets: secretsOf(SEEDS.planted) })).rejects.toMatchObject({
-      code: 'NAME_NOT_ADMITTED',
+      code: 'INVITE_OTHER_NAME',
     });
     await enrol(await time.device(), { ...planted, secrets: secretsOf(SEEDS.planted) });
     expect((await steps.readMembers(admin)).find(({ name }) => name === 'Esther Otieno')?.isProtected).toBe(false);

@@ -16,8 +16,8 @@ import { overflowOf } from './harness/screens.js';
 const MAX_CLICKS = 15;
 const START_MS = 280_000;
 const LAPTOP = { width: 1440, height: 760 };
-/** What the visitor types in place of the samples. */
-const OWN = { name: 'Zawadi', memorable: 'the blue boat at Jinja sank in a dry winter' };
+/** What the visitor types in place of the sample. */
+const OWN_MEMORABLE = 'the blue boat at Jinja sank in a dry winter';
 const scratch = mkdtempSync(join(tmpdir(), 'play-'));
 let program: RunningCommand;
 let browser: Browser;
@@ -43,11 +43,14 @@ const frame = (role: string) => page.frameLocator(`#${role}`).locator('body');
 const folders = () => readdirSync(scratch).filter((name) => name.startsWith('wardkeep-playground'));
 const firstNode = () => JSON.parse(readFileSync(join(scratch, folders()[0]!, 'guardian-1/node.json'), 'utf8'));
 const readView = async (): Promise<PlaygroundView> => (await fetch(new URL('/view', page.url()))).json();
-const mailbox = () => page.getByRole('region', { name: 'Mailbox' });
+const mailbox = () => page.getByRole('region', { name: 'Messages' });
 async function click(part: Page | Locator, name: string | RegExp, role: 'button' | 'checkbox' | 'link' = 'button') {
   clicks += 1;
   await part.getByRole(role, { name, exact: true }).click();
 }
+const RECOVER = /^Recover my backup/;
+const recoveryLink = (device: Locator) => device.getByRole('link', { name: RECOVER });
+const chooseRecovery = (device: Locator) => click(device, RECOVER, 'link');
 async function shortcut(name: string): Promise<string> {
   await click(page, name);
   return page.getByRole('status').filter({ hasNotText: '…' }).innerText();
@@ -73,15 +76,15 @@ async function fingerprintOn(device: Locator): Promise<string> {
   expect(await words.count()).toBe(12);
   return (await words.allTextContents()).join(' ');
 }
-/** The paper must be all that its frame shows, and have the words that the device asks to compare. */
-async function expectPaper(paper: 'kit' | 'letter', device: Locator, name: string) {
-  const sheet = frame(paper).getByRole('article');
+/** The letter must be all that its frame shows, and have the words that the device asks to compare. */
+async function expectLetter(device: Locator, name: string) {
+  const sheet = frame('letter').getByRole('article');
   await expect(sheet.getByText(name).first()).toBeVisible();
   expect((await sheet.innerText()).replaceAll(/[^a-z]+/g, ' ')).toContain(await fingerprintOn(device));
-  expect(await frame(paper).getByRole('button').count()).toBe(0);
+  expect(await frame('letter').getByRole('button').count()).toBe(0);
 }
 
-it('prints one link, to a page with the warning, an opened invite and the signed-in guardian', async () => {
+it('prints one link, to a page with the warning, an opened slip and the signed-in guardian', async () => {
   expect(program.output.match(/http\S+/g)).toEqual([expect.stringMatching(/^http:\/\/127\.0\.0\.1:\d+$/)]);
   await expect(page.getByText('No place for real secrets.')).toBeVisible();
   await expect(frame('owner').getByText(/Ada, Bruno, Chen/)).toBeVisible();
@@ -97,10 +100,9 @@ it('fills in the enrolment, lets the visitor change it, and marks each of its st
   const owner = frame('owner');
   await owner.getByRole('radio', { name: /message/ }).check();
   await page.getByText('If it came in a message').click();
-  await expect(page.getByText(await fingerprintOn(owner))).toBeVisible();
+  await expect(page.getByRole('article').getByText(await fingerprintOn(owner))).toBeVisible();
   await owner.getByRole('checkbox', { name: /fingerprint/ }).check();
-  expect(await owner.getByLabel('Given names').inputValue()).toBe(OWNER.identity.givenNames);
-  await owner.getByLabel('Given names').fill(OWN.name);
+  await expect(owner.getByText(OWNER.identity.givenNames).first()).toBeVisible();
   await click(owner, 'Continue');
   await expectStep('Protect her wallet’s seed');
   await expect(owner.getByText(/Valid seed/)).toBeVisible();
@@ -109,25 +111,23 @@ it('fills in the enrolment, lets the visitor change it, and marks each of its st
   for (const label of [/^Memorable information/, /^Type it again/]) {
     const field = owner.getByRole('textbox', { name: label });
     expect(await field.inputValue()).toBe(OWNER.memorable);
-    await field.fill(OWN.memorable);
+    await field.fill(OWN_MEMORABLE);
   }
   await click(owner, 'Protect it now');
-  await expectStep('Get her recovery kit');
-  await click(owner, /recovery kit/, 'link');
   await expectEnd('Her wallet is safe.');
 });
 
-it('recovers the backup that the visitor made, with her kit at hand', async () => {
+it('recovers the backup that the visitor made, with the sentence that she chose', async () => {
   const phone = frame('phone');
   await click(page, 'New phone');
   expect(await shortcut('The other guardians approve')).toMatch(/^There is no claim/);
   expect(await shortcut('Skip the wait')).toMatch(/^No claim is waiting/);
-  await expectStep('Compare its words');
-  await expectPaper('kit', phone, OWN.name);
+  await chooseRecovery(phone);
+  await expectStep(await fingerprintOn(phone));
   await click(phone, /matches/, 'checkbox');
   await click(phone, 'Start recovery');
   await expectStep('Let the other guardians approve');
-  await expect(frame('guardian').getByText(OWN.name).first()).toBeVisible();
+  await expect(frame('guardian').getByText(OWNER.identity.givenNames).first()).toBeVisible();
   expect(await shortcut('The other guardians approve')).toBe('Bruno, Chen and Dara approved.');
   await page.reload();
   await click(page, 'New phone');
@@ -136,7 +136,7 @@ it('recovers the backup that the visitor made, with her kit at hand', async () =
   await expectStep('Open her backup');
   const memorable = phone.getByRole('textbox', { name: /^Memorable information/ });
   expect(await memorable.inputValue()).toBe('');
-  await memorable.fill(OWN.memorable);
+  await memorable.fill(OWN_MEMORABLE);
   await click(phone, 'Open backup');
   await expectSeed(phone, SEEDS.owner);
   await expectEnd('She has her wallet back.');
@@ -165,33 +165,29 @@ it(
     await frame('owner')
       .getByRole('radio', { name: /in person/ })
       .waitFor();
-    expect(await frame('owner').getByLabel('Given names').inputValue()).toBe(OWNER.identity.givenNames);
     // The visitor skips the enrolment this time, while a guardian is off.
     await shortcut('Switch a guardian off');
     for (const device of ['owner', 'guardian']) expect(await traces(device)).toEqual([undefined, undefined]);
     expect(await shortcut('New phone')).toBe('Amina has made her backup without you.');
-    await expectPaper('kit', frame('phone'), OWNER.identity.givenNames);
+    await expect(recoveryLink(frame('phone'))).toBeVisible();
     expect(await traces('phone')).toEqual([undefined, undefined]);
   },
   START_MS,
 );
 
-it('recovers the sample seed within 15 clicks and without typing, with one guardian switched off', async () => {
+it('recovers the sample seed by name within 15 clicks and without typing, with one guardian switched off', async () => {
   clicks = 0;
   const phone = frame('phone');
   await click(page, 'New phone');
+  await chooseRecovery(phone);
   await click(phone, /matches/, 'checkbox');
   const { WARDKEEP_STATES_FOLDER: pictures } = process.env;
   if (pictures !== undefined) await page.screenshot({ path: join(pictures, 'playground.png') });
   await click(phone, 'Start recovery');
   await expectStep('Let the other guardians approve');
   expect(await shortcut('The other guardians approve')).toBe('Bruno, Chen and Dara approved.');
-  await expect(
-    mailbox()
-      .getByText(/recover/i)
-      .first(),
-  ).toBeVisible();
   await click(page, 'Owner');
+  await expect(mailbox().getByText('SMS from a guardian (3)')).toBeVisible();
   await expect(frame('owner').getByRole('button', { name: 'Stop this claim' })).toBeVisible();
   await click(page, 'New phone');
   expect(await shortcut('Skip the wait')).toBe('7 days have passed.');
@@ -206,7 +202,7 @@ it('then inherits within 15 clicks, once enough guardians are on', async () => {
   const heir = frame('heir');
   await click(page, 'Heir');
   await expectStep('Compare its words');
-  await expectPaper('letter', heir, HEIR.identity.givenNames);
+  await expectLetter(heir, HEIR.identity.givenNames);
   await click(heir, /matches/, 'checkbox');
   await click(heir, 'Continue');
   await click(heir, 'Send claim');
@@ -228,7 +224,7 @@ it('then inherits within 15 clicks, once enough guardians are on', async () => {
 
 it('refuses another site and another host name on each of its ports', async () => {
   const origins = [page.url(), ...(await readView()).devices.map(({ origin }) => origin)];
-  expect(new Set(origins).size).toBe(7);
+  expect(new Set(origins).size).toBe(6);
   for (const origin of origins) {
     const url = new URL('/skip', origin);
     expect((await fetch(url, { method: 'POST', headers: { origin: 'https://other.example' } })).status).toBe(403);

@@ -10,7 +10,7 @@ import { ROOT, run } from '#scripts/processes.mjs';
 import { holdCeremony, RunningFederation, World } from '../e2e/harness/index.js';
 import { OWNER, SEEDS } from '../playground/sample-people.js';
 import { launchChromium } from './harness/chromium.js';
-import { clickContinue, passWelcome, typeIdentity, typeMemorable } from './harness/portal-steps.js';
+import { chooseName, clickContinue, passWelcome, typeIdentity } from './harness/portal-steps.js';
 import { prepareScreens, type Screen, setDisplay, showScreen, finishAnimations } from './harness/screens.js';
 import { Person } from './harness/tab.js';
 
@@ -69,8 +69,8 @@ async function photographEnrolment(
   await page.getByRole('textbox', { name: 'Wallet seed' }).fill(SEEDS.owner);
   await page.getByText(/Valid seed/).waitFor();
   await clickContinue(page);
-  await typeMemorable(page, OWNER.memorable);
-  await page.getByLabel('Phone or email').fill(OWNER.mail);
+  await chooseName(page);
+  await page.getByLabel('Phone or email').fill(OWNER.phone);
   await page.getByRole('button', { name: 'Protect it now' }).click();
   await page.waitForURL(/#\/kit\//);
   // The line about what is left for later is complete once the guardians have answered.

@@ -14,11 +14,10 @@ async function joinedDevice(invite: string): Promise<client.ClientContext> {
 }
 
 /** @returns her device's state */
-export async function enrolOwner(invite: string): Promise<string> {
-  const device = await joinedDevice(invite);
-  const { identity, memorable, mail } = OWNER;
+export async function enrolOwner(slip: string): Promise<string> {
+  const device = await joinedDevice(slip);
   const secrets = [secret('Savings wallet', 'bip39', SEEDS.owner)];
-  await client.enrol(device, { identity, memorable, secrets, plan: planWith(mail), remembersName: true });
+  await client.enrol(device, { identity: OWNER.identity, lock: 'name', contact: OWNER.phone, secrets });
   return (await device.store.load()) ?? '';
 }
 

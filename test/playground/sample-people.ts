@@ -1,9 +1,9 @@
 /** The invented people of the playground. Its pages read this file too. */
 
-/** She loses her phone. */
+/** She has no mailbox, and loses her phone. Her sentence is only for a visitor who chooses one. */
 export const OWNER = {
   identity: { surname: 'Okello', givenNames: 'Amina', dateOfBirth: '1988-03-14' },
-  mail: 'amina@example.org',
+  phone: '+256712345678',
   memorable: 'mango tree behind the old school',
 } as const;
 

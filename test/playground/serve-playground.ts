@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { ROOT } from '#scripts/processes.mjs';
 import { deviceProxy } from './device-proxy.js';
 import { listenOnLoopback, reply } from './loopback-server.js';
+import { DECEASED, HEIR, OWNER } from './sample-people.js';
 import { shortcuts } from './shortcuts.js';
 import type { Stage } from './stage.js';
 import { type Device, DEVICES, type PlaygroundView } from './views.js';
@@ -12,7 +13,7 @@ import { type Device, DEVICES, type PlaygroundView } from './views.js';
 const PAGES = join(ROOT, 'test/playground/page');
 const POLICY = "default-src 'self'; img-src data:; frame-src http://127.0.0.1:*; frame-ancestors 'none'";
 /** The script that runs in each device's app. */
-const SCRIPTS = { owner: 'owner', phone: 'device', heir: 'device', guardian: 'device', kit: 'paper', letter: 'paper' };
+const SCRIPTS = { owner: 'owner', phone: 'device', heir: 'device', guardian: 'device', letter: 'paper' };
 
 async function bundle(name: string): Promise<string> {
   const { outputFiles } = await build({ entryPoints: [join(PAGES, `${name}.ts`)], bundle: true, write: false });
@@ -23,7 +24,8 @@ async function bundle(name: string): Promise<string> {
 export type PageServers = Readonly<Record<'admin' | 'portal', string>>;
 
 async function viewOf(stage: Stage, origins: ReadonlyMap<Device, string>): Promise<PlaygroundView> {
-  const { setups, fingerprint, people } = stage.story;
+  const { setups, fingerprint } = stage.story;
+  const people = [OWNER, HEIR, DECEASED].map(({ identity }) => identity);
   return {
     skippedMs: stage.clock.skippedMs,
     guardians: stage.federation.nodes.map(({ plan, isUp }) => ({ name: plan.name, isUp })),
@@ -33,7 +35,7 @@ async function viewOf(stage: Stage, origins: ReadonlyMap<Device, string>): Promi
     devices: [...origins].flatMap(([name, origin]) => {
       const setup = setups[name];
       if (setup === undefined) return [];
-      const mail = stage.mail.filter(({ to }) => to === setup.mail);
+      const mail = stage.mail.filter(({ to }) => setup.addresses?.includes(to));
       return { name, origin, id: setup.id, answers: setup.answers, mail };
     }),
   };

@@ -1,5 +1,6 @@
 /** The playground's buttons. Each returns a sentence about what it did. Guardians act through their consoles, as operators could. */
-import type { CaseView } from '@wardkeep/operator';
+import type { BackupMatchRequest, CaseView } from '@wardkeep/operator';
+import { backupIdField } from '@wardkeep/protocol/internal';
 import { until } from '../demo/dev-federation.js';
 import type { DevNode } from '../demo/dev-node.js';
 import { ignoreCodes } from '../e2e/harness/wait.js';
@@ -25,10 +26,35 @@ function asTyped(identity: CaseView['identity']) {
   return { surname: identity.surname, givenNames: identity.givenNames, dateOfBirth: identity.dateOfBirth };
 }
 
-async function approve(node: DevNode, claimId: string, now: number): Promise<void> {
-  const { heirs, identity, ownDecision } = await untilCase(node, claimId, () => true);
+/** These guardians know the owner, and hear her number. She has lost her phone just now. */
+function matchOf({ backups }: CaseView, { story, clock }: Stage): BackupMatchRequest | undefined {
+  const backupId = backups.find(({ byName }) => byName !== undefined)?.backupId;
+  if (backupId === undefined) return undefined;
+  const { ownerContact: stated } = story;
+  const known = { kind: 'member', backupId: backupIdField.parse(backupId) } as const;
+  return { grounds: stated === undefined ? [known] : [known, { kind: 'contact', stated }], lostAt: clock.now() };
+}
+
+/** Sends the prepared warnings, as the guardian would from her own phone. */
+async function tellOwners({ console, plan }: DevNode, stage: Stage): Promise<void> {
+  for (const { id, messages } of (await console.send('ownerCalls')).calls) {
+    const from = plan.name;
+    stage.mail.push(
+      ...messages.map(({ number, text }) => ({ from, to: number, subject: 'SMS from a guardian', text })),
+    );
+    await console.send('finishOwnerCall', { params: { id } });
+  }
+}
+
+async function approve(node: DevNode, claimId: string, stage: Stage): Promise<void> {
+  const found = await untilCase(
+    node,
+    claimId,
+    ({ heirs, identityStatus }) => heirs !== null || identityStatus !== 'pending',
+  );
+  const { heirs, identity, ownDecision } = found;
   if (ownDecision !== null) return;
-  const date = new Date(now).toISOString().slice(0, 10);
+  const date = new Date(stage.clock.now()).toISOString().slice(0, 10);
   const death = heirs && {
     names: heirs.names.map((each) => asTyped(each.identity)),
     date,
@@ -42,9 +68,10 @@ async function approve(node: DevNode, claimId: string, now: number): Promise<voi
       identity: asTyped(heirs === null ? identity : heirs.claimant),
       method: 'in-person',
       documents: ['passport'],
-      ...(death && { death }),
+      ...(death ? { death } : { match: matchOf(found, stage) }),
     },
   });
+  await tellOwners(node, stage);
 }
 
 /** Confirms that the claimants are the people whom the deceased has named. */
@@ -85,7 +112,7 @@ export function shortcuts(stage: Stage): Record<string, () => Promise<string>> {
       if (voters.length === 0) return 'The other guardians are switched off.';
       let missing = 0;
       for (const { claimId, ownDecision, approvalsNeeded } of cases) {
-        await Promise.all(voters.map((node) => approve(node, claimId, clock.now())));
+        await Promise.all(voters.map((node) => approve(node, claimId, stage)));
         const expected = voters.length + Number(ownDecision === 'approve');
         const { approvals } = await untilCase(first, claimId, (found) => found.approvals >= expected);
         missing = Math.max(missing, approvalsNeeded - approvals);

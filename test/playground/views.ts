@@ -3,8 +3,8 @@
 export const ROLES = ['owner', 'phone', 'heir', 'guardian'] as const;
 export type Role = (typeof ROLES)[number];
 
-/** A paper is drawn by the portal, on a copy of the device that printed it. */
-export const DEVICES = [...ROLES, 'kit', 'letter'] as const;
+/** The letter is drawn by the portal, on a copy of the device that printed it. */
+export const DEVICES = [...ROLES, 'letter'] as const;
 export type Device = (typeof DEVICES)[number];
 
 /** The roles that have numbered steps. */
@@ -13,6 +13,7 @@ export type Scene = Exclude<Role, 'guardian'>;
 /** The number of a scene's steps that are done. A claim that the owner has stopped has no next step. */
 export type StepsDone = number | 'stopped';
 
+/** An email, or a guardian's SMS. */
 export interface Mail {
   readonly from: string;
   readonly to: string;
@@ -24,7 +25,7 @@ export interface Mail {
 export interface DeviceSetup {
   /** A device that was prepared under another id is erased first. */
   readonly id: string;
-  /** The fragment of the first page, such as the code on a kit. */
+  /** The fragment of the first page, such as the code on a slip. */
   readonly link: string;
   /** The device state, for an owner who has enrolled already. */
   readonly keys?: string;
@@ -42,7 +43,6 @@ export interface OwnerReport {
   readonly isPastWelcome: boolean;
   /** The visitor has replaced the sample. The playground does not learn with what. */
   readonly hasOwnMemorable: boolean;
-  readonly showsKit: boolean;
 }
 
 export interface PlaygroundView {
@@ -52,7 +52,7 @@ export interface PlaygroundView {
   /** The people whom a guardian may meet, as their documents name them. */
   readonly documents: readonly string[];
   readonly stepsDone: Readonly<Record<Scene, StepsDone>>;
-  /** The kit and the new phone are missing until the owner has enrolled. */
+  /** The new phone is missing until the owner has enrolled. */
   readonly devices: readonly (Pick<DeviceSetup, 'id' | 'answers'> & {
     readonly name: Device;
     readonly origin: string;

@@ -17,7 +17,6 @@ let previous = Promise.resolve();
 
 const screen = () => ({
   isPastWelcome: (history.state as Place)?.usr?.place?.step === 'protect',
-  showsKit: location.hash.startsWith('#/kit/') && document.querySelector('.portal-paper') !== null,
 });
 
 async function send(): Promise<void> {

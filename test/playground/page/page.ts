@@ -1,11 +1,11 @@
-/** The playground's own page: the switch between people, their steps, papers and mailboxes, and the buttons. */
+/** The playground's own page: the switch between people, their steps, papers and messages, and the buttons. */
 import { type Device, DEVICES, type Mail, type PlaygroundView, type Role, type StepsDone } from '../views.js';
 
 const POLL_MS = 1000;
 /** Until a backup is made or a claim is open, a reloaded device starts from its invite or paper again. */
 const FIRST_SCREENS = /^#\/(open|protect|recover|heirs)?(\?|$)/;
 /** The paper whose words the first step of a scene compares. */
-const PAPERS: Partial<Record<Role, Device>> = { phone: 'kit', heir: 'letter' };
+const PAPERS: Partial<Record<Role, Device>> = { heir: 'letter' };
 const WORKING: Partial<Record<string, string>> = {
   enrol: 'Amina is making her backup …',
   restart: 'Starting four new guardians …',
@@ -40,7 +40,7 @@ function showMail(mail: readonly Mail[]): void {
     thread.toggleAttribute('open', open.includes(subject));
     return thread;
   });
-  byId('mail').replaceChildren(...(threads.length === 0 ? ['No mail yet.'] : threads));
+  byId('mail').replaceChildren(...(threads.length === 0 ? ['No messages yet.'] : threads));
 }
 
 /** An answer that is typed twice is listed once. */
@@ -91,7 +91,7 @@ function show(): void {
   if (view === undefined) return;
   byId('guardians').textContent = view.guardians.map(({ name, isUp }) => `${name} ${isUp ? 'on' : 'OFF'}`).join(' · ');
   byId('on').hidden = view.guardians.every(({ isUp }) => isUp);
-  byId('fingerprint').textContent = view.fingerprint.join(' ');
+  for (const words of all('.fingerprint')) words.textContent = view.fingerprint.join(' ');
   byId('documents').replaceChildren(...view.documents.map((person) => element('li', person)));
   const done = role === 'guardian' ? 0 : view.stepsDone[role];
   showSteps(done);

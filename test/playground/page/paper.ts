@@ -1,4 +1,4 @@
-/** Runs in the portal's page of a kit or a letter. Hides the rest, as printing does, and points to the words to compare. */
+/** Runs in the portal's page of a letter. Hides the rest, as printing does, and points to the words to compare. */
 const WORDS = '.portal-paper .ward-public';
 
 const style = new CSSStyleSheet();
