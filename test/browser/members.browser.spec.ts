@@ -132,13 +132,22 @@ describe('when a guardian pastes a list', () => {
     await page.emulateMedia({ media: 'print' });
     await expect(page.getByRole('heading', { level: 1 })).toBeHidden();
     expect(await slipOf('Amina Okello').innerText()).toContain(federation.home);
-    expect(await scanCode(slipOf('Amina Okello').getByRole('img'))).toBe(links.get('Amina Okello'));
     const folder = process.env.WARDKEEP_STATES_FOLDER;
+    if (folder !== undefined) {
+      // The printable width of A4.
+      await page.setViewportSize({ width: 718, height: 1047 });
+      await page.screenshot({ path: `${folder}/members-printed.png`, fullPage: true });
+    }
     for (const format of ['A4', 'Letter']) {
       const pdf = await page.pdf({ format, ...(folder !== undefined && { path: `${folder}/slips-${format}.pdf` }) });
       expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(2);
     }
+    // 192 dots per inch, which is less than any printer has.
+    await page.evaluate(() => document.body.style.setProperty('zoom', '2'));
+    const scanned = await scanCode(slipOf('Amina Okello').getByRole('img'));
+    await page.evaluate(() => document.body.style.removeProperty('zoom'));
     await page.emulateMedia({ media: null });
+    expect(scanned).toBe(links.get('Amina Okello'));
   });
 
   it('invites only the corrected line when she comes back to the list', async () => {

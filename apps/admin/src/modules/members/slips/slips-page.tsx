@@ -54,6 +54,7 @@ function SlipBundle({ members }: { readonly members: readonly MemberView[] }): R
         <Button size="sm" onClick={goOn}>
           {t('memberList.goOn')}
         </Button>
+        {done === 0 ? null : <PrintButton />}
       </ErrorNotice>
       <Slips slips={slips} />
     </>
