@@ -87,7 +87,10 @@ function contentOf(cell: string): ColumnRole {
 
 /** What most of a column's first cells are. */
 function contentOfColumn(body: readonly Row[], at: number): ColumnRole {
-  const cells = body.flatMap((row) => row.cells[at] || []).slice(0, 50);
+  const cells = body
+    .map((row) => row.cells[at] ?? '')
+    .filter(Boolean)
+    .slice(0, 50);
   const contents = cells.map(contentOf);
   const isMost = (role: ColumnRole): boolean => contents.filter((each) => each === role).length * 2 >= cells.length;
   return cells.length === 0 ? null : ((['birth', 'phone', 'names'] as const).find(isMost) ?? null);

@@ -1,6 +1,6 @@
 import { Button, Group, Text } from '@mantine/core';
 import type { MemberView } from '@wardkeep/operator';
-import { ErrorNotice, Page } from '@wardkeep/ui';
+import { ErrorNotice, Page, useNow } from '@wardkeep/ui';
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useAdminQuery } from '../../../api/queries.js';
@@ -15,14 +15,16 @@ import { FaultList, NamesakeNotice, PeopleTable } from './list-preview.js';
 import { ListQuestions } from './list-questions.js';
 import { findSamePerson, type MemberList, personKey, readMemberList } from './read-list.js';
 
+const HOUR_MS = 3_600_000;
+
 /** The people of a settled list beside this guardian's members, and the button that invites them. */
 function ListPeople(props: { readonly list: MemberList; readonly onAllAdded: () => void }): React.JSX.Element {
   const { t } = useTranslation();
   const { list } = props;
   const showSlips = useShowSlips();
   const { data, error, isPending } = useAdminQuery('memberList');
+  const now = useNow(HOUR_MS);
   const people = useMemo(() => {
-    const now = Date.now();
     const members = new Map<string, MemberView[]>();
     for (const member of data?.members ?? []) {
       const key = personKey(member.identity, now);
@@ -37,7 +39,7 @@ function ListPeople(props: { readonly list: MemberList; readonly onAllAdded: () 
         isNamesake: known === undefined && (namesakes.length > 0 || person.hasNamesake === true),
       };
     });
-  }, [list, data]);
+  }, [list, data, now]);
   const known = people.filter((person) => person.known !== undefined).length;
   const finish = (memberIds: string[], refused: number): void => {
     const leftOut = list.faults.length + refused;
@@ -65,12 +67,13 @@ function ListPeople(props: { readonly list: MemberList; readonly onAllAdded: () 
 
 function useList(draft: ListDraft | null) {
   const country = useGuardiansCountry();
+  const now = useNow(HOUR_MS);
   return useMemo(() => {
     if (draft === null) return null;
     const answers = { ...draft.answers, country: draft.answers.country ?? country };
-    const list = readMemberList(draft.text, answers, Date.now());
+    const list = readMemberList(draft.text, answers, now);
     return 'fault' in list ? null : { list, answers };
-  }, [draft, country]);
+  }, [draft, country, now]);
 }
 
 /** Takes a list, shows what was understood, and only then invites anyone. */

@@ -28,12 +28,13 @@ function ColumnChoice({ layout, answers, onAnswer }: AnswerProps & { readonly la
     <Stack>
       <SimpleGrid type="container" cols={{ base: 1, '30rem': 2, '48rem': 3 }}>
         {roles.map((role, at) => {
+          const heading = layout.header?.cells[at]?.slice(0, 40) ?? '';
           const sample = layout.body.find(({ cells }) => cells[at])?.cells[at];
           return sample === undefined && role === null ? null : (
             <NativeSelect
               key={at}
               size="md"
-              label={layout.header?.cells[at]?.slice(0, 40) || t('memberList.ask.column', { number: at + 1 })}
+              label={heading === '' ? t('memberList.ask.column', { number: at + 1 }) : heading}
               description={<span translate="no">{sample?.slice(0, 40)}</span>}
               value={role ?? ''}
               data={data}
