@@ -59,6 +59,7 @@ pub enum ClaimKind {
     Recovery,
 }
 
+/// Why a backup that is locked by a name may hold a seed that someone else chose.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 #[serde(rename_all = "kebab-case")]

@@ -132,6 +132,7 @@ crate::error::error_codes! {
     InviteIsWords = "INVITE_IS_WORDS": "The text is a list of words, possibly a seed phrase, not an invite.",
     InviteMalformed = "INVITE_MALFORMED": "An invite's fields are missing, repeated or out of bounds.",
     InviteNotFound = "INVITE_NOT_FOUND": "No invite has this id.",
+    InviteOtherName = "INVITE_OTHER_NAME": "The slip names another person, or the owner key needs a slip for this name.",
     InvitePrefix = "INVITE_PREFIX": "The text contains no code that starts with `wk1`.",
     InviteQuotaSmall = "INVITE_QUOTA_SMALL": "The invite's storage quota is below the minimum.",
     InviteRequired = "INVITE_REQUIRED": "A first backup needs the enrolment token of an invite.",

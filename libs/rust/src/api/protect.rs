@@ -40,6 +40,7 @@ impl Client {
     ///   wallet lacks.
     /// - [`ErrorCode::InviteAltered`]: An invite code has a wrong character.
     /// - [`ErrorCode::InviteExpired`]: The invite has expired.
+    /// - [`ErrorCode::InviteOtherName`]: The slip names another person, or the owner key needs a slip for this name.
     /// - [`ErrorCode::InvitePrefix`]: The text contains no code that starts with `wk1`.
     /// - [`ErrorCode::InviteRevoked`]: The invite was revoked.
     /// - [`ErrorCode::InviteTruncated`]: The end of an invite code is missing.
@@ -79,8 +80,8 @@ impl Client {
     /// - [`ErrorCode::FedimintWalletInvalid`]: A Fedimint wallet's mnemonic, invite, app or wallet number is
     ///   invalid, or its text is malformed.
     /// - [`ErrorCode::InputInvalid`]: An argument is invalid.
-    pub async fn fetch_guardian_warning(&self, given: &ProtectWalletRequest) -> Result<Option<GuardianWarning>, Error> {
-        self.call("fetchGuardianWarning", (given,)).await
+    pub async fn fetch_guardian_warning(&self, request: &ProtectWalletRequest) -> Result<Option<GuardianWarning>, Error> {
+        self.call("fetchGuardianWarning", (request,)).await
     }
 
     /// Whether to offer `without_spare` when a new backup fails with `TOO_FEW_GUARDIANS`: as many guardians
