@@ -6,6 +6,7 @@ import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { useTask } from '../../device/use-task.js';
 import { finishOpened } from '../../recovery/finish-opened.js';
+import { Folded } from '../enrolment/folded.js';
 import { TooFewNotice } from '../too-few-notice.js';
 
 const STEPS = ['wallet', 'protect', 'move'] as const;
@@ -38,9 +39,9 @@ export function DoubtedItem(props: {
       </Button>
       {task.error === null ? null : <TooFewNotice error={task.error} federation={federation} />}
       <ConfirmByHold label={t('list.doubted.moved')} loading={task.isRunning} onConfirm={() => answer('moved')} />
-      <Button variant="default" disabled={task.isRunning} onClick={() => answer('not-mine')}>
-        {t('list.doubted.notMine')}
-      </Button>
+      <Folded title={t('list.doubted.notMine')}>
+        <ConfirmByHold label={t('list.doubted.leave')} loading={task.isRunning} onConfirm={() => answer('not-mine')} />
+      </Folded>
     </Stack>
   );
 }
