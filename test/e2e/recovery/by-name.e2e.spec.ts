@@ -36,9 +36,10 @@ import {
   type BackupId,
   type IdentityInput,
 } from '@wardkeep/protocol/internal';
-import { ignoreCodes, RunningFederation, waitFor, type Answer } from '../harness/index.js';
+import { ignoreCodes, RunningFederation, waitFor } from '../harness/index.js';
 import { matchOn, type Ground } from '../support/claims/by-name.js';
 import { approveOn, dayOf, newIdentity, SharedTime, textOf } from '../support/claims/index.js';
+import { replicatedInvite } from '../support/claims/replication.js';
 import { RecordingTransport } from '../support/enrolling/index.js';
 
 const ALL = [1, 2, 3];
@@ -73,10 +74,7 @@ const tasksOf = async (device: ClientContext) =>
 
 async function invitedDevice(options: Parameters<SharedTime['device']>[0] = {}): Promise<ClientContext> {
   const device = await time.device(options);
-  const { inviteId, code } = await federation.createInvite();
-  for (const node of federation.nodes)
-    await waitFor('the invite', async () => JSON.stringify(await node.get('/admin/v1/invites')).includes(inviteId));
-  await join(device, code);
+  await join(device, (await replicatedInvite(federation)).code);
   return device;
 }
 
@@ -307,8 +305,7 @@ describe('heirs', () => {
       );
     await matchOn(federation.nodes, { claimId }, { kind: 'contact', stated: NUMBER });
     for (const node of federation.nodes) {
-      const [{ heirs }] = (await node.get(`/admin/v1/cases/${claimId}`)).backups;
-      const persons = heirs.named.map(({ digest, sameAs }: Answer) => ({ personId: sameAs, executorDigest: digest }));
+      const persons = [{ personId: claimId, executorDigest: kind === 'named' ? named[0]?.digest : null }];
       const seen = ['death', 'identity', 'appointment'].map((each) => ({ kind: each, digest: null }));
       await node.post(`/admin/v1/cases/${claimId}/match`, { seen, backups: [{ backupId, persons }] });
     }

@@ -28,14 +28,8 @@ import { type Lock, LOCK_OPTIONS, lockFields, readsAsNameLock } from './lock-opt
 import { warnOfOwnHeir } from './own-heir.js';
 import { type PolicyFile, readPolicyFile } from './policy-file.js';
 import { type LabelledWarning, reviewSecrets } from './secret-warnings.js';
+import { memorableLines } from './strength.view.js';
 import { checkSurplus } from './surplus-options.js';
-
-const LEVELS: Readonly<Record<MemorableAssessment['level'], string>> = Object.freeze({
-  name: 'only your own personal data, so a threshold of colluding guardians could open the backup',
-  weak: 'weak: safe from outsiders and any single guardian, but not from a threshold of colluding guardians',
-  fair: 'fair',
-  strong: 'strong',
-});
 
 /** Values of `--path`. */
 const OPENERS = ['recovery', 'inheritance', 'both'] as const;
@@ -283,15 +277,6 @@ async function readPhrase(
     'USAGE',
     'the guardians alone unlock this backup for heirs: omit --phrase-file, or set "unlock": "phrase"',
   );
-}
-
-/** Describes the strength of the memorable information without revealing it. */
-function memorableLines({ level, warnings }: MemorableAssessment): string[] {
-  const remarks = warnings.map((warning) => warning.toLowerCase().replaceAll('_', ' '));
-  return [
-    `Memorable information: ${LEVELS[level]}.${remarks.length === 0 ? '' : ` (${remarks.join(', ')})`}`,
-    'Case and spacing do not matter. If you forget it, nobody can reset it.',
-  ];
 }
 
 function policyOf({ delay, approvals }: BackupOptions): RecoveryPolicy | undefined {
