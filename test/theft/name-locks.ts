@@ -36,8 +36,15 @@ async function openDoubted(history: History, claim: Claim, version: Version): Pr
 export async function moveFunds(history: History, claim: Claim, version: Version): Promise<true> {
   const { truth } = history;
   const { item, name } = version;
-  // Nothing could make guardians doubt the seed of a member whom they know, and who still has her phone.
-  if (truth.isUndisturbed && !truth.hasOnlyHerNumber && !truth.holders.has(LURE) && truth.emptied.size === 0)
+  // Guardians cannot tell a version that she chose not to renew from one that her app doubted.
+  const wasLeft = truth.actsOn(item).some(({ opened }) => opened === version);
+  if (
+    !wasLeft &&
+    truth.isUndisturbed &&
+    !truth.hasOnlyHerNumber &&
+    !truth.holders.has(LURE) &&
+    truth.emptied.size === 0
+  )
     throw new Violation('side effect', `her app doubts ${version.id}`);
   await openDoubted(history, claim, version);
   history.herKey = claim.id;

@@ -43,6 +43,7 @@ const STORIES = [
   'he steals her phone; he reports her phone as his, and recovers her wallet under his own name; she reports and forgets her former name; she recovers without renewing; he steals her phone; he shuts heirs out',
   'he steals her phone; he names himself; he deletes her will; she adds a granddaughter; she recovers; she reports too early a date',
   'she drops her sentence; 8 days pass; she claims, and waits; he steals her phone; he replaces her wallet by name, with his number',
+  'he steals her phone; he reports her phone as his, and recovers her wallet under his own name; he replaces her wallet by name, with her number; she opens a seed that is not hers',
 ];
 
 it.each(STORIES)('keeps the seven properties when %s', (events) => {

@@ -141,6 +141,17 @@ describe('dropping a sentence', () => {
     expect(claim.outlook()).toEqual({ a1: 'BACKUP_SUPERSEDED', a2: 'BACKUP_SUPERSEDED', a3: 18 });
   });
 
+  it('brings back no older sentence because another claim has reported the last one', () => {
+    const story = new Story().enrol('a', 'phone', { recovery: {} }).wait(2).renew('a').wait(1);
+    story
+      .claim()
+      .approve()
+      .override('phone', START + DAY);
+    story.wait(1).recover('a', 'new').byName.add('a');
+    const claim = story.wait(1).renew('a').wait(1).claim().approve().matchBackup('a');
+    expect(claim.version('a1').isClaimable).toBe(false);
+  });
+
   it('takes thirty days for heirs', () => {
     const claimable = (days: number) =>
       dropped()

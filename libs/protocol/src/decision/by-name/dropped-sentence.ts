@@ -59,7 +59,13 @@ export function findKeepingDrop(
   claim: Claim,
   openings: readonly Opening[],
 ): PendingDrop | null {
-  if (version.isCurrent) return null;
+  // A report alone must not bring back the words that a later version replaced. That takes the claim's own permission.
+  const hasNewerWords = (each: VersionState): boolean =>
+    each.backupVersion > version.backupVersion &&
+    hasWords(each) &&
+    !each.isVoid &&
+    item.record.dropped?.has(each.manifestId) !== true;
+  if (version.isCurrent || item.versions.some(hasNewerWords)) return null;
   const drops = item.versions.flatMap((each) => (each.isCurrent ? (findPendingDrop(item, each, claim) ?? []) : []));
   const isKept = ({ earlier, droppedAt }: PendingDrop): boolean =>
     earlier === version && openings.every(({ at }) => at >= droppedAt);
