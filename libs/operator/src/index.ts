@@ -3,6 +3,7 @@ export * from './api/after-restore.js';
 export * from './api/app-home.js';
 export * from './api/case-actions.js';
 export * from './api/case-backup.js';
+export * from './api/case-evidence.js';
 export * from './api/case-lookup.js';
 export * from './api/case-objections.js';
 export * from './api/case-overrides.js';

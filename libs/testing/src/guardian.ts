@@ -20,7 +20,7 @@ import {
 } from '@wardkeep/protocol/internal';
 
 /** The release that test guardians report. */
-export const TEST_VERSION = '0.23.0';
+export const TEST_VERSION = '0.24.0';
 
 /** A guardian of a test federation in one epoch, with its private keys. */
 export interface TestGuardian {

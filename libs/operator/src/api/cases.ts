@@ -298,6 +298,3 @@ export const caseView = caseSummary.extend({
   notes: z.array(z.object({ noteId: idText, author: z.string(), writtenAt: timestampField, text: z.string() })),
 });
 export type CaseView = ReadonlyView<z.infer<typeof caseView>>;
-
-/** GET /admin/v1/cases/:claimId/evidence/:digest; the content is base64url. */
-export const openedEvidence = z.object({ mediaType: evidenceItem.shape.mediaType, content: z.string() });

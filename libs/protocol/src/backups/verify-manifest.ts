@@ -1,7 +1,7 @@
 /** Verifies a manifest in isolation. */
 import { decodeBase64url, parsePoint } from '@wardkeep/crypto/internal';
 import { requireKdfInBounds } from '../encryption/stretch.js';
-import { isLockedByName } from '../encryption/memorable/wordless-paths.js';
+import { isLockedByName } from '../statements/wordless-paths.js';
 import { ProtocolError } from '../errors.js';
 import { LIMITS } from '../limits.js';
 import type { PathHeader } from '../statements/backups.js';

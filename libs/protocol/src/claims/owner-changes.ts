@@ -3,7 +3,7 @@ import { hasWords } from '../decision/by-name/dropped-sentence.js';
 import { looserForHeirs } from '../decision/conditions/heirs-terms.js';
 import { policyInForce } from '../decision/conditions/policy-in-force.js';
 import type { CommitAct, ItemRecord, PolicyAct } from '../decision/owner/records.js';
-import { isLockedByName } from '../encryption/memorable/wordless-paths.js';
+import { isLockedByName } from '../statements/wordless-paths.js';
 import type { Membership } from '../membership/membership.js';
 import { PATHS } from '../statements/fields.js';
 

@@ -1,5 +1,5 @@
 /** Which of an owner's versions a claim may open, and from when it waits for each. Times are milliseconds since 1970. */
-import { isWordless } from '../encryption/memorable/wordless-paths.js';
+import { isWordless } from '../statements/wordless-paths.js';
 import { LIMITS } from '../limits.js';
 import type { Membership } from '../membership/membership.js';
 import type { Path } from '../statements/fields.js';

@@ -1,5 +1,5 @@
 /** The evidence that a will belongs to the claimant of a recovery, who cannot open it. Times are milliseconds since 1970. */
-import { isLockedByName } from '../encryption/memorable/wordless-paths.js';
+import { isLockedByName } from '../statements/wordless-paths.js';
 import { earliest } from '../times.js';
 import { isTakenByName, reachable, takeOversOf } from './owner/key-chain.js';
 import type { ItemState, OwnerState } from './owner/owner-state.js';

@@ -42,10 +42,10 @@ export function findPhoneNumbers(text: string, country: string | null = null): s
 export function findNumbersToDial(text: string): string[] {
   const whole = findPhoneNumbers(text);
   if (whole.length > 0) return whole;
-  const runs =
-    plain(text)
-      .replace(/\S*@\S*/g, ' ')
-      .match(/\+?\d[\d ().-]{5,22}\d/g) ?? [];
+  const words = plain(text)
+    .split(/\s+/)
+    .filter((word) => !word.includes('@'));
+  const runs = words.join(' ').match(/\+?\d[\d ().-]{5,22}\d/g) ?? [];
   return [...new Set(runs.map((run) => run.replace(/[^+\d]/g, '')))].filter(({ length }) => length >= 7);
 }
 

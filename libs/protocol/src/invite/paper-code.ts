@@ -75,7 +75,7 @@ export function parsePaperCode(text: string): PaperCode {
   const kind = readKind(parts);
   if (kind === null) return { invite, kind };
   if (kind !== 'slip') requireNoToken(invite);
-  const phone = readTexts(PHONE_TAGS, parts)?.['phone'];
+  const phone = readTexts(PHONE_TAGS, parts)?.phone;
   const backupIds = parts.filter(({ tag }) => tag === BACKUP_ID_TAG).map(({ value }) => parseBackupId(value));
   const owner = readTexts(OWNER_TAGS, parts);
   const beneficiary = readTexts(BENEFICIARY_TAGS, parts);

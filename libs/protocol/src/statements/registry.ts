@@ -1,6 +1,7 @@
 /** The registry of statement types. A new type needs an entry here, and one in `conflict.ts` if it can equivocate. */
 import type * as z from 'zod';
 import * as backups from './backups.js';
+import * as checkUp from './check-up.js';
 import * as claims from './claims.js';
 import * as erasure from './erasure.js';
 import * as inheritance from './inheritance.js';
@@ -50,8 +51,8 @@ export const STATEMENT_SCHEMAS = Object.freeze({
   commit: backups.commit,
   'version-dropped': backups.versionDropped,
   'renewal-lost': backups.renewalLost,
-  'check-up-request': backups.checkUpRequest,
-  health: backups.health,
+  'check-up-request': checkUp.checkUpRequest,
+  health: checkUp.health,
   'check-in': backups.checkIn,
   deletion: backups.deletion,
   'erasure-request': erasure.erasureRequest,

@@ -2,7 +2,7 @@
  * A backup that is locked by a name has no sentence to keep a namesake out, so guardians must match it to the claim on more
  * than papers (docs/protocol/by-name.md). Times are milliseconds since 1970.
  */
-import { isLockedByName } from '../../encryption/memorable/wordless-paths.js';
+import { isLockedByName } from '../../statements/wordless-paths.js';
 import type { GuardianIndex } from '../../membership/federation-size.js';
 import { earliest } from '../../times.js';
 import type { HeirsTerms } from '../conditions/heirs-terms.js';

@@ -1,5 +1,5 @@
 /** Dropping a sentence is a loosening (docs/protocol/by-name.md#dropping-a-sentence). Times are milliseconds since 1970. */
-import { isLockedByName, isWordless } from '../../encryption/memorable/wordless-paths.js';
+import { isLockedByName, isWordless } from '../../statements/wordless-paths.js';
 import { LIMITS } from '../../limits.js';
 import { pathEntries } from '../../statements/fields.js';
 import { addSeconds } from '../../times.js';

@@ -1,5 +1,5 @@
 /** What a node compares with the claimant's word before it signs a match. Times are milliseconds since 1970. */
-import { isLockedByName } from '../../encryption/memorable/wordless-paths.js';
+import { isLockedByName } from '../../statements/wordless-paths.js';
 import { earliest, isReached } from '../../times.js';
 import { trustedPolicies } from '../conditions/applicable-policies.js';
 import type { ItemRecord } from '../owner/records.js';

@@ -1,5 +1,5 @@
 /** Release conditions for heirs: the strictest policy since their claim opened (docs/protocol/inheritance.md). */
-import { isWordless } from '../../encryption/memorable/wordless-paths.js';
+import { isWordless } from '../../statements/wordless-paths.js';
 import { LIMITS } from '../../limits.js';
 import type { Membership } from '../../membership/membership.js';
 import type { HeirPaper, InheritancePolicy, PathHeader } from '../../statements/backups.js';

@@ -1,5 +1,5 @@
 /** Links owner keys by take-overs, to tell which items belong to one person. */
-import { isLockedByName } from '../../encryption/memorable/wordless-paths.js';
+import { isLockedByName } from '../../statements/wordless-paths.js';
 import type { KeyChange } from './owner-history.js';
 import type { ItemRecord, OwnerAct, TakeOverAct } from './records.js';
 

@@ -102,7 +102,7 @@ function SpellingGrounds(props: {
 }
 
 /** Offers to approve other recoveries in this meeting. Anyone can open one, so the claimant must read the words of each. */
-export function useSharedMeeting<Met extends TypedMeeting & Meeting>({ otherSpellings }: CaseView, typed: Met) {
+export function useSharedMeeting({ otherSpellings }: CaseView, typed: TypedMeeting & Meeting) {
   const { t } = useTranslation();
   const { isTicked, tick } = useTicks();
   const now = useNow();

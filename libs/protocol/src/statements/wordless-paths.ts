@@ -1,6 +1,6 @@
 /** Paths for which nobody must know secret words, so that only the guardians protect them (docs/protocol/encryption.md). */
-import type { ManifestHeader, PathHeader } from '../../statements/backups.js';
-import { MAX_ATTEMPTS } from '../../statements/fields.js';
+import type { ManifestHeader, PathHeader } from './backups.js';
+import { MAX_ATTEMPTS } from './fields.js';
 
 /** The public memorable information of a path with `unlock: 'quorum'`. That of `name` is the owner's canonical identity. */
 export const QUORUM_PHRASE = 'wardkeep/1/quorum';
