@@ -38,6 +38,6 @@ it.each(['/backup-health', '/federation'])('names only the guardian who is behin
   const page = await signIn(await Person.with(browser), federation.at(1), path);
   const named = page.getByText('must upgrade to Wardkeep');
   await named.waitFor({ state: 'attached' });
-  expect(await named.allTextContents()).toEqual([`${federation.at(2).name} must upgrade to Wardkeep 0.23.0 or later.`]);
+  expect(await named.allTextContents()).toEqual([`${federation.at(2).name} must upgrade to Wardkeep 0.24.0 or later.`]);
   await new Reviewer().look(page, `behind-${path.slice(1)}`);
 });

@@ -47,6 +47,7 @@ const HARMLESS_APIS = {
   ],
   'is a method of a library, with the same name': [
     'bytes()',
+    'getMetadata()',
     'handle()',
     'intersection()',
     'move()',

@@ -194,7 +194,7 @@ describe('a member whom guardians match later, on her number alone', () => {
   });
 
   it('sees the seed only to move its money, also after a reload', async () => {
-    for (const _ of ['first', 'again']) {
+    for (let visit = 1; visit <= 2; visit += 1) {
       await untilTitle(page, 'Open your backup');
       await expectText(page, 'The guardians went by a phone number');
       expect(await openByName(page)).toBe(SEED);

@@ -78,11 +78,11 @@ describe('when the client is bundled for browsers', () => {
     expect(inputs.filter((path) => foreign.test(path))).toEqual([]);
   });
 
-  it('defers the word lists, and no code', () => {
+  it('defers the word lists and the phone numbering plans, and no other code', () => {
     const deferred = Object.values(bundle.metafile.inputs)
       .flatMap(({ imports }) => imports)
       .filter(({ kind }) => kind === 'dynamic-import');
-    expect(deferred.filter(({ path }) => !/\/wordlists\/|-words\.js$/.test(path))).toEqual([]);
+    expect(deferred.filter(({ path }) => !/\/wordlists\/|-words\.js$|\/phone-number\.js$/.test(path))).toEqual([]);
     expect(bundle.text.match(/academic acid/g)).toBeNull();
   });
 });

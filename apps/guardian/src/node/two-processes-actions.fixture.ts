@@ -62,6 +62,8 @@ export const COVERED = {
     'bounce',
     'matchWill',
   ],
+  members: ['addMembers', 'memberSlip', 'changeMember', 'eraseMember'],
+  byName: ['matchBackup', 'finishOwnerCall'],
   closedVersions: ['signErasure', 'raiseAllowance'],
   health: ['scrub', 'setAutomaticRepair', 'repair'],
   rollback: ['claimInstance', 'restartAllWaits', 'dropRenewals'],

@@ -122,3 +122,36 @@ export async function makeRoom({ ada, second, third }: Guardians): Promise<void>
   await ada.act('raiseAllowance', { ownerKey, quotaBytes });
   expect(await quotaOf(ada.other)).toBe(quotaBytes);
 }
+
+/** Matches a backup and warns its owner, each on one process, and checks the other. */
+export async function matchAndWarn(guardians: Guardians): Promise<void> {
+  const { ada, second, third } = guardians;
+  const [identity, stated] = [{ ...IDENTITY, surname: 'Named' }, '+254712345678'];
+  await enrolOn([ada.other, second, third], { identity, byNameWith: stated });
+  const claimId = await openClaim(guardians, { identity });
+  await ada.act(
+    'vote',
+    { decision: 'approve', identity, method: 'in-person', documents: ['passport'] },
+    { params: [claimId] },
+  );
+  await eventually(async () => (await ada.read(`/cases/${claimId}`)).backups.length > 0);
+  await ada.act('matchBackup', { grounds: [{ kind: 'contact', stated }], lostAt: null }, { params: [claimId] });
+  expect((await ada.read(`/cases/${claimId}`)).backups).toMatchObject([
+    { byName: { matches: [{ ground: 'contact' }] } },
+  ]);
+  const [{ id }] = (await ada.read('/owner-calls')).calls;
+  await ada.act('finishOwnerCall', undefined, { params: [id] });
+  expect((await ada.read('/owner-calls')).calls).toEqual([]);
+}
+
+/** Changes the member list on one process, and reads it on the other. */
+export async function keepMembers(ada: TwoProcesses): Promise<void> {
+  const list = async () => (await ada.read('/member-list')).members;
+  const [{ memberId }] = (await ada.act('addMembers', { members: [IDENTITY] })).rows;
+  await ada.act('memberSlip', {}, { params: [memberId] });
+  expect(await list()).toMatchObject([{ memberId, slip: { status: 'open' } }]);
+  await ada.act('changeMember', { ...IDENTITY, surname: 'Berg' }, { params: [memberId] });
+  expect(await list()).toMatchObject([{ identity: { surname: 'Berg' } }]);
+  await ada.act('eraseMember', undefined, { params: [memberId] });
+  expect(await list()).toEqual([]);
+}

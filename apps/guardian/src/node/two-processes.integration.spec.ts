@@ -28,7 +28,7 @@ import type { NodeFederation } from '../testing/test-federation.js';
 import { startTestHome } from '../testing/test-home.js';
 import { ADMIN_URL, TwoProcesses } from './two-processes.fixture.js';
 import { COVERED, SINGLE_PROCESS } from './two-processes-actions.fixture.js';
-import { decideCases, makeRoom } from './two-processes-cases.fixture.js';
+import { decideCases, keepMembers, makeRoom, matchAndWarn } from './two-processes-cases.fixture.js';
 
 describe('operator actions', () => {
   it('are all tested with two processes', () => {
@@ -300,6 +300,16 @@ describeOnPostgres('when requests alternate between two processes of one guardia
   it(
     'builds each decision on those of the other process',
     covering('decisions', () => decideCases({ ada, second, third })),
+  );
+
+  it(
+    'shares matches and warnings by phone',
+    covering('byName', () => matchAndWarn({ ada, second, third })),
+  );
+
+  it(
+    'shares the member list',
+    covering('members', () => keepMembers(ada)),
   );
 
   it(

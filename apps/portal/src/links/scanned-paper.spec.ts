@@ -17,7 +17,7 @@ describe('when a code is scanned', () => {
 
   it("separates a letter's names from its invite", () => {
     const link = `https://a.example/#/letter/${encodePaperCode({ invite, kind: 'letter', owner, beneficiary })}`;
-    expect(findPaper(link)).toEqual({ invite: encodeInvite(invite), flow: 'inherit', owner, beneficiary });
+    expect(findPaper(link)).toEqual({ invite: encodeInvite(invite), flow: 'inherit', owner, beneficiary, phone: null });
   });
 
   it.each(['', 'https://a.example', encodeInvite(invite).slice(0, -1)])('is null for %p', (text) => {

@@ -22,6 +22,7 @@ describe('an evidence download', () => {
       unused,
       unused,
       unused,
+      unused,
     );
     await controller.downloadEvidence('claim', 'AbCdEfGhIj', response as never);
     expect(sent.body).toEqual(script);

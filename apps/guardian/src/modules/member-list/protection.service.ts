@@ -2,7 +2,7 @@ import { setImmediate } from 'node:timers/promises';
 import { Injectable } from '@nestjs/common';
 import { lruCache } from '@wardkeep/crypto/internal';
 import { MEMBER_LIST } from '@wardkeep/operator';
-import { findPhoneNumbers } from '@wardkeep/protocol/internal/phone-number';
+import { findNumbersToDial } from '@wardkeep/protocol/internal/phone-number';
 import { Database } from '../../platform/database/index.js';
 import { SettingsRepository } from '../../platform/settings/settings.repository.js';
 import { PlanService } from '../backups/policies/plan.service.js';
@@ -78,7 +78,7 @@ export class ProtectionService {
     const plan = await this.plans.find(policyId);
     // Not remembered: the plan's key may still arrive.
     if (plan === null) return NO_REACH;
-    const reach = { hasNumber: findPhoneNumbers(plan.owner.contact).length > 0, hasAddress: plan.owner.mail !== null };
+    const reach = { hasNumber: findNumbersToDial(plan.owner.contact).length > 0, hasAddress: plan.owner.mail !== null };
     this.#reaches.set(policyId, reach);
     return reach;
   }

@@ -133,7 +133,8 @@ describeOnBothEngines('figures and invites', (databases) => {
   it('list invites with the newest first, and revoke one once', async () => {
     const database = await databases.open();
     const invites = new InvitesRepository(database);
-    const row = { issuerIndex: 1, uses: 3, used: 0, quotaBytes: 2 ** 40, expiresAt: 9, revokedAt: null, label: null };
+    const unset = { revokedAt: null, label: null, identityDigest: null };
+    const row = { issuerIndex: 1, uses: 3, used: 0, quotaBytes: 2 ** 40, expiresAt: 9, ...unset };
     await database.write(async (tx) => {
       await invites.insert(tx, { ...row, inviteId: 'old', createdAt: 1 }, 'token 1');
       await invites.insert(tx, { ...row, inviteId: 'new', createdAt: 2 }, 'token 2');

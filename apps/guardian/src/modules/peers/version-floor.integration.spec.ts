@@ -19,7 +19,7 @@ it('refuses only once those who are behind leave fewer than q, and names them al
   await reportVersion(node, [3], BELOW_FLOOR);
   await expect(node.get(VersionFloorService).ensure()).rejects.toMatchObject({
     code: 'GUARDIAN_OUTDATED',
-    message: expect.stringContaining('Guardian 2, Guardian 3 must upgrade to Wardkeep 0.23.0 or later'),
+    message: expect.stringContaining('Guardian 2, Guardian 3 must upgrade to Wardkeep 0.24.0 or later'),
   });
 });
 
@@ -43,7 +43,7 @@ it('refuses founders who report a version below the floor, or whose old card is 
   await third!.stop();
   expect(await propose()).toMatchObject({
     code: 'GUARDIAN_OUTDATED',
-    detail: 'Guardian 3 must upgrade to Wardkeep 0.23.0 or later',
+    detail: 'Guardian 3 must upgrade to Wardkeep 0.24.0 or later',
   });
   const nodes = first!.get(NodeClient);
   const call = nodes.call.bind(nodes);
@@ -51,5 +51,5 @@ it('refuses founders who report a version below the floor, or whose old card is 
     const response = await call(...args);
     return { ...response, body: { ...(response.body as object), softwareVersion: BELOW_FLOOR } };
   });
-  expect((await propose()).detail).toBe('Guardian 2, Guardian 3 must upgrade to Wardkeep 0.23.0 or later');
+  expect((await propose()).detail).toBe('Guardian 2, Guardian 3 must upgrade to Wardkeep 0.24.0 or later');
 });

@@ -38,6 +38,8 @@ interface VersionChoices {
   /** The owner's address for notifications. */
   readonly mail?: string;
   readonly isWill?: boolean;
+  /** Locks it by her name, with this phone number. */
+  readonly byNameWith?: string;
   readonly identity?: typeof IDENTITY;
 }
 
@@ -52,7 +54,7 @@ export interface Enrolled extends SealedBackup {
 /** Enrols a secret with these guardians. */
 export async function enrolOn(
   nodes: readonly FederationNode[],
-  { after, isCommitted = true, mail, isWill = false, identity = IDENTITY }: VersionChoices = {},
+  { after, isCommitted = true, mail, isWill = false, byNameWith, identity = IDENTITY }: VersionChoices = {},
 ): Promise<Enrolled> {
   const [first] = nodes as [FederationNode];
   const membership = await first.get(FederationService).current();
@@ -71,12 +73,19 @@ export async function enrolOn(
       lookupId: await lookupId(canonical, decodeBase64url(config.federationId)),
       paths: isWill
         ? { inheritance: { unlock: 'phrase', memorable: normalizeMemorable('for heirs') } }
-        : { recovery: { unlock: 'memorable', memorable: normalizeMemorable('the blue boat at Arosa') } },
+        : {
+            recovery:
+              byNameWith === undefined
+                ? { unlock: 'memorable', memorable: normalizeMemorable('the blue boat at Arosa') }
+                : { unlock: 'name', memorable: normalizeMemorable(canonical) },
+          },
       secrets: [{ label: 'wallet', kind: 'bip39', bytes: SecretBytes.from(utf8('legal winner')) }],
       policy: {
         number,
         paths: isWill ? { inheritance: DEFAULT_INHERITANCE } : { recovery: {} },
-        ...(mail !== undefined && { plan: { ...EMPTY_PLAN, owner: { contact: '', mail, language: 'en' } } }),
+        ...((mail ?? byNameWith) !== undefined && {
+          plan: { ...EMPTY_PLAN, owner: { contact: byNameWith ?? '', mail: mail ?? null, language: 'en' } },
+        }),
       },
       issuedAt: now,
     },

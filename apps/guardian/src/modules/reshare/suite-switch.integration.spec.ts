@@ -40,7 +40,7 @@ it('names the guardians of a successor who are below the version floor, and prop
   signSuite1Cards(BELOW_FLOOR);
   expect(await propose(federation.nodes[0]!, { leaving: [2], joining })).toMatchObject({
     code: 'GUARDIAN_OUTDATED',
-    detail: 'Guardian 1, Guardian 3, Guardian 1 must upgrade to Wardkeep 0.23.0 or later',
+    detail: 'Guardian 1, Guardian 3, Guardian 1 must upgrade to Wardkeep 0.24.0 or later',
   });
   expect(await federation.nodes[0]!.admin('GET', '/reshares')).toEqual({ reshares: [] });
 });

@@ -73,17 +73,17 @@ describe('conditions about peers', () => {
       [{ softwareVersion: '1.3.0' }, { softwareVersion: 'Call me' }],
     );
     expect(found?.detail).toBe(
-      'This node runs 1.2.0, unlike: Bruno (1.3.0), Chen (unknown version; must upgrade to 0.23.0 or later).',
+      'This node runs 1.2.0, unlike: Bruno (1.3.0), Chen (unknown version; must upgrade to 0.24.0 or later).',
     );
   });
 
   it('say who is below the version floor', () => {
     const { 'version-skew': found } = observe(
       [3, 2, 2],
-      [{ softwareVersion: '0.20.0' }, { softwareVersion: '0.23.0' }],
+      [{ softwareVersion: '0.20.0' }, { softwareVersion: '0.24.0' }],
     );
     expect(found?.detail).toBe(
-      'This node runs 1.2.0, unlike: Bruno (0.20.0; must upgrade to 0.23.0 or later), Chen (0.23.0).',
+      'This node runs 1.2.0, unlike: Bruno (0.20.0; must upgrade to 0.24.0 or later), Chen (0.24.0).',
     );
   });
 });
