@@ -49,7 +49,7 @@ export async function runEcashDemo(story: Story, scratch: Pick<Scratch, 'folder'
     const heir = await story.time('inherit, find the money and pay', () => inherit(scene, owner.backup, owner.left));
     return { lost, owner, heir };
   } finally {
-    await Promise.all([fedimint.stop(), guardians.stop()]);
+    await Promise.all([fedimint.stop(), guardians.stop(), guardians.closeHome()]);
   }
 }
 

@@ -27,6 +27,8 @@ export class DevFederation {
     readonly nodes: readonly DevNode[],
     /** The address of the app. */
     readonly home: string,
+    /** Stops serving the app, which otherwise keeps the process alive. */
+    readonly closeHome: () => Promise<void>,
   ) {
     this.#delaySeconds = plan.delaySeconds;
   }
@@ -52,7 +54,8 @@ export class DevFederation {
       });
     }
     const nodes = await mapConcurrently(plans, (each) => DevNode.make(each));
-    return new DevFederation(plan, nodes, await serveHome(plan.folder));
+    const home = await serveHome(plan.folder);
+    return new DevFederation(plan, nodes, home.url, () => home.close());
   }
 
   /** Starts every node. */

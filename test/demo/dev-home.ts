@@ -1,22 +1,22 @@
 import { OWN_PORTAL, readPortal } from '@wardkeep/cli/dist/portal/portal-folder.js';
-import { servePortal } from '@wardkeep/cli/dist/portal/serve-portal.js';
+import { servePortal, type ServedPortal } from '@wardkeep/cli/dist/portal/serve-portal.js';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import { existsSync } from 'node:fs';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 
 /**
- * Serves the built app on a loopback origin of its own, until the process ends. A folder keeps its port, because the guardians
+ * Serves the built app on a loopback origin of its own, until it is closed or the process ends. A folder keeps its port, because the guardians
  * have signed the address, and browsers store keys under it.
  *
- * @returns the address, without a final slash
+ * @returns `url` without a final slash
  */
-export async function serveHome(folder: string): Promise<string> {
+export async function serveHome(folder: string): Promise<ServedPortal> {
   const file = join(folder, 'home-port');
   if (!existsSync(file)) {
     await mkdir(folder, { recursive: true });
     await writeFile(file, String(await findFreePort()));
   }
-  const { url } = await servePortal(await readPortal(OWN_PORTAL), Number(await readFile(file, 'utf8')));
-  return url.slice(0, -1);
+  const served = await servePortal(await readPortal(OWN_PORTAL), Number(await readFile(file, 'utf8')));
+  return { ...served, url: served.url.slice(0, -1) };
 }
