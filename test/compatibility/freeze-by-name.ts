@@ -43,7 +43,7 @@ export async function leaveByName(stage: NameStage, invite: string): Promise<Fro
   const halfMatched = await enrolAndClaim(stage, invite, 'Achieng', ['kit-due', 'half-matched'], '--with-kit');
   await matchOn(nodes.slice(0, 2), halfMatched, { kind: 'member', backupId: halfMatched.backupId });
 
-  const doubted = await enrolAndClaim(stage, invite, 'Wanjiru', ['planter', 'doubted'], '--contact', CONTACT);
+  const doubted = await enrolAndClaim(stage, invite, 'Mutua', ['planter', 'doubted'], '--contact', CONTACT);
   await matchOn(nodes, doubted, { kind: 'contact', stated: CONTACT });
   const state = stateOf(stage, 'doubted');
   await waitFor('the matches', async () => (await cli.run('claim', 'status', ...state)).outlook === 'ready');
