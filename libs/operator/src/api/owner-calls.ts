@@ -4,7 +4,7 @@ import { type ReadonlyView, timestampField } from '@wardkeep/protocol/internal';
 import { idText } from './id-text.js';
 
 /** What an owner key has done, of which its owner must hear even without a claim. */
-export const CALLED_CHANGES = ['deleted', 'loosened', 'renumbered', 'erasing'] as const;
+export const CALLED_CHANGES = ['deleted', 'loosened', 'renamed', 'renumbered', 'erasing'] as const;
 export type CalledChange = (typeof CALLED_CHANGES)[number];
 
 /** A claim that she can pause. `overridden`: guardians have overridden her key, so that its veto no longer stops the claim. */

@@ -1,3 +1,4 @@
+// @tier ci
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { systemRng } from '@wardkeep/crypto/internal';
 import { buildPolicy, claimantMailTurns, EMPTY_PLAN, type SealedBackup } from '@wardkeep/protocol/internal';
@@ -61,6 +62,7 @@ describeOnBothEngines('the task “Tell the owner”', (databases) => {
     const days = await her.ada.daysLeft(built, wallet);
     const [call] = await calls();
     expect(call).toMatchObject({ claimId: built.claim.id, reasons: ['recovery'], messages: [{ number: HERS }] });
+    expect(call?.messages[0]?.text).toMatch(/This is for L[^\d]*ADA MARIA\. Someone has asked/);
     expect(await node.get(NodeTaskRegistry).list()).toEqual([{ kind: 'tell-owner', key: call?.id }]);
 
     await finishAll();
@@ -118,6 +120,12 @@ describeOnBothEngines('the task “Tell the owner”', (databases) => {
     await node.get(OwnerCallsService).finish(first?.id ?? '', OPERATOR);
     expect(await summary()).toEqual([['deleted,loosened', HERS]]);
     expect((await calls())[0]?.messages[0]?.text).not.toContain('http');
+  });
+
+  it('follows a renewal under another name, which her own claim would not find', async () => {
+    await her.add('ada', 'wallet', { backupVersion: 2, number: 2, lookup: 'another', plan: planWith(HERS) });
+    await afterAllTurns();
+    expect(await summary()).toEqual([['renamed', HERS]]);
   });
 
   it('asks for no call about a renewal, or about an item without a number', async () => {

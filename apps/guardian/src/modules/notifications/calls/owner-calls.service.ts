@@ -9,6 +9,9 @@ import type { OperatorCaller } from '../../../platform/http/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
 import { NonceRepository } from '../../../platform/nonces/nonce.repository.js';
 import { CaseTasksService } from '../../cases/case-tasks.service.js';
+import { identityView } from '../../cases/identity-view.js';
+import type { ClaimRow } from '../../claims/claim.repository.js';
+import { ClaimIdentityService } from '../../claims/identity/claim-identity.service.js';
 import { findClaimStop } from '../../claims/pause/claim-stop.js';
 import { PauseLinkService } from '../../claims/pause/pause-link.service.js';
 import { admittingGuardians, itemsOf } from '../../claims/status/claim-snapshot.js';
@@ -26,6 +29,7 @@ const TOLD_MS = 100 * 366 * 86_400_000;
 
 interface Waiting extends Omit<OwnerCall, 'messages'> {
   readonly numbers: readonly OwnerNumber[];
+  readonly name: string | null;
   /** Empty for a claim. */
   readonly changes: readonly ChangeCall[];
 }
@@ -45,6 +49,7 @@ export class OwnerCallsService {
     private readonly federation: FederationService,
     private readonly cases: CaseTasksService,
     private readonly claims: ClaimStatusService,
+    private readonly identities: ClaimIdentityService,
     private readonly topics: ClaimTopicService,
     private readonly people: RecipientsService,
     private readonly pauseLinks: PauseLinkService,
@@ -59,11 +64,11 @@ export class OwnerCallsService {
     if (waiting.length === 0) return [];
     const membership = await this.federation.current();
     const from = { guardian: this.federation.self(membership).name, federation: membership.name };
-    return waiting.map(({ id, claimId, reasons, at, numbers }) => ({
+    return waiting.map(({ id, claimId, reasons, at, numbers, name }) => ({
       ...{ id, claimId, reasons, at },
       messages: numbers.map(({ number, language }) => {
         const pauseUrl = claimId === null ? null : this.pauseLinks.urlOf(claimId, `phone/${number}`, language);
-        return { number, text: renderCall({ ...from, language, reasons, pauseUrl }) };
+        return { number, text: renderCall({ ...from, language, reasons, name, pauseUrl }) };
       }),
     }));
   }
@@ -102,13 +107,21 @@ export class OwnerCallsService {
     const reason = itemsOf(snapshot).some(({ overriddenAt }) => overriddenAt !== null) ? 'overridden' : claim.kind;
     const id = this.#idOf([claimId, reason, ...numbers.map(({ number }) => number).sort()]);
     if (await this.nonces.isUsed(TOLD, decodeBase64url(id))) return [];
-    return [{ id, claimId, reasons: [reason], at: claim.opened_at, numbers, changes: [] }];
+    const name = await this.#findName(claim);
+    return [{ id, claimId, reasons: [reason], at: claim.opened_at, numbers, name, changes: [] }];
+  }
+
+  /** Normalised, so that the claimant cannot write into the message, and without the date of birth. */
+  async #findName(claim: ClaimRow): Promise<string | null> {
+    const details = await this.identities.findDetails(claim);
+    return details && (identityView(details, this.clock.now()).display?.replace(/, [^,]*$/, '') ?? null);
   }
 
   async #aboutChanges(changes: readonly ChangeCall[]): Promise<Waiting> {
     return {
       id: this.#idOf(changes.map(({ statementId }) => statementId)),
       claimId: null,
+      name: null,
       reasons: CALLED_CHANGES.filter((change) => changes.some((each) => each.changes.includes(change))),
       at: Math.min(...changes.map(({ at }) => at)),
       numbers: await this.people.findOwnerNumbers(changes.toReversed().flatMap(({ policyIds }) => policyIds)),

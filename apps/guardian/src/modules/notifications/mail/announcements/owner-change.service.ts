@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { fromUtf8, utf8 } from '@wardkeep/crypto/internal';
+import { equalBytes, fromUtf8, utf8 } from '@wardkeep/crypto/internal';
 import { CALLED_CHANGES } from '@wardkeep/operator';
 import {
   dropsSentence,
@@ -32,6 +32,8 @@ interface Change extends Pick<ChangeCall, 'statementId' | 'ownerKey' | 'at'> {
   /** The recipient whose address the statement removes, if any. */
   readonly dropped?: string | null;
   readonly isRenumbered?: boolean;
+  /** Whether it moves the item to another name, which closes it to her own claim as a deletion does. */
+  readonly isRenamed: boolean;
 }
 
 /** Works out what an owner key's statements have changed, and who must hear of it (promise 6). */
@@ -78,7 +80,8 @@ export class OwnerChangeService {
 
   async #find(statement: StatementRow): Promise<Change | null> {
     const { backupId, notBefore: at } = ownerActOf(statement);
-    const rows = (await this.backups.listLive(this.database, backupId)).filter(({ status }) => status === 'committed');
+    const live = await this.backups.listLive(this.database, backupId);
+    const rows = live.filter(({ status }) => status === 'committed');
     if (rows.every((row) => wasCopiedAfter(row, at))) return null;
     const item = (await this.owners.derive(this.database, rows, 'recovery')).get(backupId);
     if (item === undefined) return null;
@@ -87,13 +90,15 @@ export class OwnerChangeService {
       ownerKey: item.record.ownerKey,
       at,
       rows,
+      isRenamed: renames(statement, live),
       ...(await this.#changesBy(statement, item)),
     };
   }
 
   /** A wallet replaces its backup by itself, so a mere replacement asks no guardian for a call. */
-  async #callsAbout({ statementId, ownerKey, at, rows, changes: all, isRenumbered }: Change): Promise<ChangeCall[]> {
-    const changes = CALLED_CHANGES.filter((each) => (each === 'renumbered' ? isRenumbered : all.includes(each)));
+  async #callsAbout({ statementId, ownerKey, at, rows, ...change }: Change): Promise<ChangeCall[]> {
+    const all = [...change.changes, change.isRenamed && 'renamed', change.isRenumbered === true && 'renumbered'];
+    const changes = CALLED_CHANGES.filter((each) => all.includes(each));
     if (changes.length === 0) return [];
     const policyIds = (await this.people.listPlans({ kind: 'recovery', opened_at: at }, rows)).map(
       ({ policyId }) => policyId,
@@ -145,4 +150,14 @@ export class OwnerChangeService {
     const address = await this.people.findOwnerAddress(policyId);
     return address === null ? null : this.people.recipientOf('owner', address.mail);
   }
+}
+
+/** @param versions - The item's, newest first. */
+function renames({ type, manifest_id: manifestId }: StatementRow, versions: readonly BackupRow[]): boolean {
+  const committed = versions.filter(({ committed_at: at }) => at !== null);
+  const at = committed.findIndex((row) => row.manifest_id === manifestId);
+  const [row, earlier] = [committed[at], committed[at + 1]];
+  return (
+    type === 'commit' && row !== undefined && earlier !== undefined && !equalBytes(row.lookup_tag, earlier.lookup_tag)
+  );
 }
