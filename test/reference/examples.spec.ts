@@ -11,7 +11,7 @@ import { sourcesOf } from './source.js';
 const PRELUDE = `
 import { createReadStream } from 'node:fs';
 import { ${Object.keys(client).join(', ')} } from '@wardkeep/client';
-import type { ClientContext, FedimintMeta, Recovered, SecretToEnrol, WalletNotice } from '@wardkeep/client';
+import type { ClientContext, FedimintMeta, ProtectWalletRequest, Recovered, SecretToEnrol, WalletNotice } from '@wardkeep/client';
 import { startClient } from '@wardkeep/client/browser';
 import { recoverFromShares } from '@wardkeep/client/emergency';
 import { fileStore } from '@wardkeep/client/node';
@@ -22,7 +22,10 @@ declare const identity: IdentityInput, misspelled: IdentityInput, sister: Identi
 declare const backupId: BackupId, secrets: SecretToEnrol[], consensusMeta: FedimintMeta;
 declare const invite: string, address: string, memorable: string, mnemonic: string, passphrase: string, phrase: string;
 declare const text: string, codeFromClaimant: string, codeOnTheKit: string, wordsFromGuardian: string, wordsOnPaper: string;
-declare const claimId: string, typed: string;
+declare const claimId: string, typed: string, contact: string;
+declare const wallet: ProtectWalletRequest['wallet'], further: string[];
+declare function ownerTrusts(guardians: readonly { name: string }[]): Promise<boolean>;
+declare function joinFedimint(invites: string[]): Promise<void>;
 declare function warn(message: string): void;
 declare const paths: string[], photo: Uint8Array, file: { name: string; bytes: Uint8Array }, signal: AbortSignal;
 declare function activeWorkerAt(scope: string): Promise<ServiceWorkerRegistration>;

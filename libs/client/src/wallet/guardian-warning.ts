@@ -69,9 +69,10 @@ export const guardiansUnconfirmed = (): InputError =>
  * ```ts
  * const request = { wallet: { ...wallet, invites: [...wallet.invites, ...further] } };
  * const warning = await fetchGuardianWarning(context, request);
- * if (warning !== null && !(await ownerTrusts(warning.guardians))) return;
- * if (warning !== null) await protectWallet(context, { ...request, consent: warning.consent });
- * await joinFedimint(further);
+ * if (warning === null || (await ownerTrusts(warning.guardians))) {
+ *   if (warning !== null) await protectWallet(context, { ...request, consent: warning.consent });
+ *   await joinFedimint(further);
+ * }
  * ```
  * @returns null if there is nothing to ask
  * @throws InputError INPUT_INVALID if a first backup has no invite; ProtocolError FEDIMINT_WALLET_INVALID; as `fetchGuardians`

@@ -3,6 +3,7 @@ import { describe, expect, it } from '@jest/globals';
 import { utf8 } from '@wardkeep/crypto/internal';
 import * as fc from 'fast-check';
 import { ProtocolError } from '../errors.js';
+import { backupIdField } from '../statements/fields.js';
 import { encodeInvite, encodeInviteParts, parseInvite, type TaggedPart } from './invite-code.js';
 import { bytes, invite as withToken, required, withCode } from './invites.fixture.js';
 import { looksLikeAddress } from './node-address.js';
@@ -51,7 +52,19 @@ describe('when a paper code is parsed', () => {
     expect(parsePaperCode(encodeInvite(withToken))).toEqual({ invite: withToken, kind: null });
   });
 
-  it.each([[[2, 2, 7]], [[1, 3]]])('keeps only the invite of the unknown version or kind %p', (value) => {
+  it('reads a slip, which alone may have a token, and a kit’s backup ids', () => {
+    const slip = { invite: withToken, kind: 'slip', owner, phone: '+254712345678' } as const;
+    expect(parsePaperCode(encodePaperCode(slip))).toEqual(slip);
+    expect(parseInvite(encodePaperCode(slip))).toEqual(withToken);
+    const kit = { invite, kind: 'kit', backupIds: [backupIdField.parse('A'.repeat(22))] } as const;
+    expect(parsePaperCode(encodePaperCode(kit))).toEqual(kit);
+  });
+
+  it.each([field(15, '0712 345678'), field(16, [1, 2, 3])])('refuses an invalid field $tag', (part) => {
+    expect(() => parseFields(field(8, [1, 1]), part)).toThrow(withCode('INVITE_MALFORMED'));
+  });
+
+  it.each([[[2, 2, 7]], [[1, 4]]])('keeps only the invite of the unknown version or kind %p', (value) => {
     expect(parseFields(field(8, value), field(9, [0xff]))).toEqual({ invite: expect.anything(), kind: null });
   });
 
