@@ -60,6 +60,7 @@ export * from './claims/unavailable-backups.js';
 export * from './decision/by-name/backup-match.js';
 export * from './decision/by-name/doubts.js';
 export * from './decision/by-name/grounds.js';
+export * from './decision/by-name/recorded-losses.js';
 export * from './decision/claim-views.js';
 export * from './decision/claimed-versions.js';
 export * from './decision/conditions/applicable-policies.js';

@@ -108,8 +108,15 @@ class RulesWorld implements World {
     const [node, stored] = [this.#node, this.#stored(claim)];
     const before = stored.backupMatches.length;
     for (const { record } of node.items.filter((item) => item.listUnder(claim.names).length > 0))
-      if (record.versions.some(rules.isLockedByName) && this.#fits(record.backupId, stored, match))
+      if (record.versions.some(rules.isLockedByName) && this.#fits(record.backupId, stored, match)) {
+        const known = stored.backupMatches.length;
         stored.matchBackup(record.backupId, match, this.now);
+        const claimId = claim.id;
+        record.matches = [
+          ...(record.matches ?? []),
+          ...stored.backupMatches.slice(known).map((each) => ({ ...each, claimId })),
+        ];
+      }
     if (stored.backupMatches.length > before) node.touch(stored);
   }
 

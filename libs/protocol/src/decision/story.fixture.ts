@@ -262,7 +262,9 @@ export class Claim {
     guardians = QUORUM,
     lostAt: number | null = null,
   ): this {
-    const { story } = this;
+    const { story, claimId } = this;
+    const item = story.items.get(backupId);
+    if (item !== undefined) item.matches = [...(item.matches ?? []), { claimId, lostAt, issuedAt: story.now }];
     for (const index of guardians)
       this.backupMatches.push({
         backupId,

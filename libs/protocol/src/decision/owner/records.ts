@@ -82,6 +82,8 @@ export interface ItemRecord {
   readonly takeOvers: readonly TakeOverAct[];
   /** Check-ins, requests to erase, and vetoes of any claim. They count here only as signs of life, which no recovery depends on. */
   readonly otherActs: readonly OwnerAct[];
+  /** Guardians' matches of it, under any claim. Read them with `matchesAgainst`. */
+  readonly matches?: readonly ItemMatch[];
   /** The reported history of the owner's other items, which this node may never have had. */
   readonly history?: OwnerHistory | undefined;
   /** Manifest ids of its versions, erased or not, that are known to be under another name than the one in question. */
@@ -138,6 +140,11 @@ export interface BackupMatch extends KnownMatch {
   readonly backupId: string;
   readonly ground: MatchGround;
   readonly lostAt: number | null;
+}
+
+/** A `backup-match` as its item's record keeps it, beyond the end of its claim. */
+export interface ItemMatch extends Pick<BackupMatch, 'lostAt' | 'issuedAt'> {
+  readonly claimId: string;
 }
 
 /** A guardian's `will-match`. */

@@ -68,7 +68,7 @@ export function itemRecordOf({
   history,
   dropped,
 }: ItemRows): ItemRecord {
-  const acts: ActLists = { commits: [], policies: [], deletions: [], takeOvers: [], otherActs: [] };
+  const acts: ActLists = { commits: [], policies: [], deletions: [], takeOvers: [], otherActs: [], matches: [] };
   for (const row of statements) if (!isUnreadable(row)) addAct(acts, row);
   return {
     backupId,
@@ -95,7 +95,9 @@ export function findDropped(statements: readonly StatementRow[], membership: Mem
 }
 
 type ActLists = {
-  [List in 'commits' | 'policies' | 'deletions' | 'takeOvers' | 'otherActs']: ItemRecord[List][number][];
+  [List in 'commits' | 'policies' | 'deletions' | 'takeOvers' | 'otherActs' | 'matches']: NonNullable<
+    ItemRecord[List]
+  >[number][];
 };
 
 function addAct(lists: ActLists, row: StatementRow): void {
@@ -114,6 +116,8 @@ function addAct(lists: ActLists, row: StatementRow): void {
   // Only policy changes are shared. An unshared policy came with a version.
   else if (body?.type === 'policy')
     lists.policies.push({ ...act, id: row.id, body, isChange: row.shared === 1 && body.needsCommit !== true });
+  else if (body?.type === 'backup-match')
+    lists.matches.push({ claimId: body.claimId, lostAt: body.lostAt, issuedAt: body.issuedAt });
   else if (isTakeOver(body))
     lists.takeOvers.push({
       isUnopened: body.type === 'will-owner-key',

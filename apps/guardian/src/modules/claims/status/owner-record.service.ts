@@ -29,7 +29,15 @@ import type { ClaimContext } from './claim-snapshot.js';
 import { OverrideRecordService } from './override-record.service.js';
 import { OwnerFocus } from './owner-focus.js';
 
-const ACTS = ['commit', 'policy', 'deletion', 'renewal-lost', 'dated-override', ...TAKE_OVER_TYPES] as const;
+const ACTS = [
+  'commit',
+  'policy',
+  'deletion',
+  'renewal-lost',
+  'dated-override',
+  'backup-match',
+  ...TAKE_OVER_TYPES,
+] as const;
 /** Check-ins are many, and only heirs depend on signs of life. */
 const TYPES = { recovery: ACTS, inheritance: [...ACTS, 'check-in', 'veto', 'erasure-request'] } as const;
 
