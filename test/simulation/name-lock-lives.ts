@@ -174,6 +174,17 @@ export const NAME_LOCK_LIVES: Readonly<Record<string, Script>> = {
   ),
   'thief-replaces-name-lock': replacedByThief(BY_NAME, { keepsNumber: true }),
   'thief-replaces-name-lock-and-number': replacedByThief(BY_NAME, {}),
+  'thief-renames-name-lock': life(
+    enrol(),
+    stealPhone,
+    wait(1),
+    on('Ada', the.rename, terms()),
+    wait(8),
+    claim('kit'),
+    wait(1),
+    wait(8),
+    opened([]),
+  ),
   'thief-drops-her-sentence': replacedByThief(WITH_SENTENCE, { isByName: true }),
   'thief-replaces-name-lock-after-the-meeting': life(
     enrol(),

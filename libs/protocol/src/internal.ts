@@ -57,6 +57,7 @@ export * from './claims/notifications.js';
 export * from './claims/owner-changes.js';
 export * from './claims/session-kem.js';
 export * from './claims/unavailable-backups.js';
+export * from './decision/by-name/after-loss.js';
 export * from './decision/by-name/backup-match.js';
 export * from './decision/by-name/doubts.js';
 export * from './decision/by-name/grounds.js';

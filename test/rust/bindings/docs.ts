@@ -182,9 +182,10 @@ const DOCS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   SecretToEnrol: { bytes: 'The secret itself.' },
   SeedDoubt: {
     '': 'Why a backup that is locked by a name may hold a seed that someone else chose.',
-    'after-loss': 'It was saved after she lost her phone.',
+    'after-loss': 'It was saved after she lost her phone. Guardians can bring back a version from before that.',
     'contact-only': 'Guardians matched it only on a number or an address, which a planter can enrol too.',
     'several-keys': 'Backups of several owner keys fit the claimant.',
+    unrenewed: 'An earlier recovery took it over and did not renew it, as apps do when they doubt a seed.',
   },
   StopReason: {
     '': 'Why a restore cannot go on.',

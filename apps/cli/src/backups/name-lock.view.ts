@@ -4,6 +4,7 @@ import type { SeedDoubt } from '@wardkeep/protocol/internal';
 
 const DOUBTS: Readonly<Record<SeedDoubt, string>> = {
   'contact-only': 'guardians matched it only on a number or an address, which anyone could have enrolled',
+  unrenewed: 'an earlier recovery did not renew it, as happens when a seed is in doubt',
   'several-keys': 'backups from several devices fit this person',
   'after-loss': 'it was saved after the device was lost',
 };
@@ -13,6 +14,12 @@ export const UNMATCHED_STEP =
 
 export const doubtLine = (backupId: string, doubt: SeedDoubt): string =>
   `DO NOT KEEP USING the seeds of backup ${backupId}. Someone else may know them: ${DOUBTS[doubt]}.`;
+
+export const earlierLine = (backupId: string): string =>
+  `AN EARLIER VERSION of backup ${backupId} exists, from before the device was lost. It may hold the owner’s own seed. Ask the guardians now to bring it back with an override.`;
+
+const MAY_HAVE_EARLIER =
+  '  If you saved it before the loss too, guardians can bring that version back. Ask them before you close this backup.';
 
 export const HEIRS_DOUBT_STEP =
   '  Move any funds to a wallet of your own at once, and treat its instructions with care.';
@@ -36,7 +43,11 @@ export function nameLockTasks(backups: readonly StoredBackup[]) {
   return {
     json: { ...(doubted.length > 0 && { doubted }), ...(needKit.length > 0 && { needKit }) },
     text: [
-      ...doubted.flatMap(({ backupId, doubt }) => [doubtLine(backupId, doubt), ...doubtSteps(backupId)]),
+      ...doubted.flatMap(({ backupId, doubt }) => [
+        doubtLine(backupId, doubt),
+        ...(doubt === 'after-loss' ? [MAY_HAVE_EARLIER] : []),
+        ...doubtSteps(backupId),
+      ]),
       ...needKit.map(kitTask),
     ],
   };

@@ -10,6 +10,7 @@ const GROUNDS: Readonly<Record<MatchGround, string>> = Object.freeze({
 
 const DOUBTS: Readonly<Record<SeedDoubt, string>> = Object.freeze({
   'contact-only': 'it was matched only by a number or address',
+  unrenewed: 'an earlier recovery took it over and never renewed it',
   'several-keys': 'backups of several keys fit',
   'after-loss': 'it was saved after the phone was lost',
 });

@@ -13,7 +13,7 @@ import { awaitedLine } from '../claims/awaited.view.js';
 import { formatTime } from '../terminal/time.js';
 import { questionSteps } from './key-question.view.js';
 import { objectionSteps } from './objection.view.js';
-import { overrideSteps, revocationSteps } from './override.view.js';
+import { lostKeySteps, overrideSteps, revocationSteps } from './override.view.js';
 
 /** The stages that the claim's status does not already name. */
 const STAGES: Readonly<Partial<Record<CaseStage, string>>> = {
@@ -41,7 +41,7 @@ const TASKS: Readonly<Record<ReturnType<typeof topicNameOf>, string>> = {
   override: 'find out whether someone else has used the owner key',
   match: 'match the backups',
   'match-backup': 'ask for the kit, or the enrolled number or address, of a backup that has no sentence',
-  'restore-earlier': 'ask who replaced a backup after the phone was lost; an override brings the earlier version back',
+  'restore-earlier': 'ask who changed a backup after the phone was lost; an override brings it back as it was',
   'match-will': 'decide on a will that another guardian has matched to the claimant',
   rematch: 'match again, because there is a new heir or backup',
   documents: 'see the documents that your match lacks, and match again',
@@ -147,6 +147,7 @@ function stepsOf(task: TaskView, view: CaseView): string[][] {
           .flatMap((each) => questionSteps(each, view, named, MET)),
       ];
     case 'restore-earlier':
+      return lostKeySteps(view, backupIds, `${named} ${MET}`);
     case 'override':
       return [
         ...(view.ownDecision === null ? [approve] : []),

@@ -162,6 +162,20 @@ export function overrideSteps(view: CaseView, backupIds: readonly string[], args
   });
 }
 
+/** Names the key, because after a recovery the lost one is no longer in force. */
+export function lostKeySteps({ backups }: CaseView, backupIds: readonly string[], args: string): string[][] {
+  return backupIds.flatMap((id) => {
+    const lost = backups.find(({ backupId }) => backupId === id)?.lostKey;
+    if (lost === undefined) return [];
+    return [
+      [
+        `Meet the claimant again. If the owner did not change it after the loss of ${formatTime(lost.since)}:`,
+        `wardkeep case override ${args} --backup=${id} --key=${lost.ownerKey} ${sinceOption(lost.since)}`,
+      ],
+    ];
+  });
+}
+
 export function revocationSteps(view: CaseView, claim: string): string[][] {
   return keysWithTask(view, 'revoke-override').flatMap(({ ownerKey, revocations }) =>
     revocations.map(({ name, since }) => [

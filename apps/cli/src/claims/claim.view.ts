@@ -6,7 +6,7 @@ import {
   type EvidenceReport,
 } from '@wardkeep/client/internal';
 import { earliest, isClosedStatus, reasonOf, type VoteReason } from '@wardkeep/protocol/internal';
-import { doubtLine, UNMATCHED_STEP } from '../backups/name-lock.view.js';
+import { doubtLine, earlierLine, UNMATCHED_STEP } from '../backups/name-lock.view.js';
 import { pendingActLines } from '../backups/pending-acts.view.js';
 import { NO_BACKUP_ADVICE, versionLine } from '../command/advice.js';
 import { heirsLines } from '../inheritance/claim.view.js';
@@ -54,6 +54,7 @@ export function claimStatusLines(report: ClaimStatusReport): string[] {
       ? backups.map(backupLine)
       : heirsLines(report.heirs, report.awaitedGuardians !== undefined)),
     ...backups.flatMap(({ backupId, doubt }) => (doubt === undefined ? [] : doubtLine(backupId, doubt))),
+    ...backups.flatMap(({ backupId, hasEarlier }) => (hasEarlier === true ? earlierLine(backupId) : [])),
     ...(report.hasUnmatched === true && report.outlook !== 'unmatched' ? [`Also, ${UNMATCHED_STEP}`] : []),
     ...(mayBeBlockedByRejection(report)
       ? ['A rejection is final. Ask the guardians whether a backup needs that approval; if so, open a new claim now.']

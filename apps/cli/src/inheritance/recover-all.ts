@@ -9,7 +9,7 @@ import {
   type OpenedItems,
 } from '@wardkeep/client/internal';
 import { isWordless, type SeedDoubt } from '@wardkeep/protocol/internal';
-import { doubtLine, HEIRS_DOUBT_STEP, UNMATCHED_STEP } from '../backups/name-lock.view.js';
+import { doubtLine, earlierLine, HEIRS_DOUBT_STEP, UNMATCHED_STEP } from '../backups/name-lock.view.js';
 import { CliError } from '../command/cli-error.js';
 import type { Call, CommandOutcome } from '../command/define-command.js';
 import { withDevice } from '../command/device-state.js';
@@ -84,6 +84,7 @@ export async function recoverAll(
     text: [
       ...writtenLines(secrets),
       ...doubted.flatMap(({ backupId, doubt }) => [doubtLine(backupId, doubt), HEIRS_DOUBT_STEP]),
+      ...ready.flatMap(({ backupId, hasEarlier }) => (hasEarlier === true ? earlierLine(backupId) : [])),
       ...(hasUnmatched ? [`Also, ${UNMATCHED_STEP}`] : []),
       ...openedLines(result.opened.length, ready.length, blocked, awaitedGuardians !== undefined),
       ...closed.map(({ backupId, reason }) => `Not opened (${reason}); to try it alone, pass --backup ${backupId}`),

@@ -7,7 +7,7 @@ import {
   type RecoverInput,
 } from '@wardkeep/client/internal';
 import { choiceLines, offerLines } from '../backups/choose-conditions.command.js';
-import { doubtLine, doubtSteps, HEIRS_DOUBT_STEP } from '../backups/name-lock.view.js';
+import { doubtLine, doubtSteps, earlierLine, HEIRS_DOUBT_STEP } from '../backups/name-lock.view.js';
 import { policyLines } from '../backups/policy.view.js';
 import type { Call } from '../command/define-command.js';
 import { withDevice } from '../command/device-state.js';
@@ -71,7 +71,7 @@ export async function openBackup(
 }
 
 function outcome(
-  { backupId, backupVersion, label, createdAt, deletedAt, doubt, culprits, ownership }: Recovered,
+  { backupId, backupVersion, label, createdAt, deletedAt, doubt, hasEarlier, culprits, ownership }: Recovered,
   secrets: readonly WrittenSecret[],
 ) {
   const { status, error, conditions } = ownership;
@@ -84,6 +84,7 @@ function outcome(
       createdAt,
       deletedAt,
       doubt,
+      hasEarlier,
       secrets,
       ownership: status,
       ownershipError: code,
@@ -95,6 +96,7 @@ function outcome(
       ...writtenLines(secrets),
       ...culprits.map(({ index, reason }) => `Guardian ${String(index)} sent an invalid response: ${reason}.`),
       ...(doubt === undefined || status === 'unchanged' ? ownershipLines(backupId, ownership, code) : []),
+      ...(hasEarlier === true ? [earlierLine(backupId)] : []),
       ...(doubt === undefined
         ? []
         : [doubtLine(backupId, doubt), ...(status === 'unchanged' ? [HEIRS_DOUBT_STEP] : doubtSteps(backupId))]),

@@ -18,6 +18,7 @@ import { AwaitedNotice } from './awaited-notice.js';
 import { ClaimDocuments } from './claim-documents.js';
 import { claimStage, type ClaimStage, lastKnownStage, waitEndsAt } from './claim-stage.js';
 import { type ClaimStep, claimTimeline } from './claim-timeline.js';
+import { EarlierNotice } from './doubt-notice.js';
 import { EndClaim } from './end-claim.js';
 import type { ChosenDocument } from './evidence-field.js';
 import { GuessForm, NextGuess } from './guess-form.js';
@@ -174,6 +175,7 @@ export default function ClaimPage(): React.JSX.Element {
       <PauseNotice report={report} />
       <VoidedNotice report={report} />
       <UnavailableNotice backups={unavailable} />
+      <EarlierNotice backups={report?.backups} />
       {hasUnmatched && stage !== 'unmatched' ? <UnmatchedNotice kind="recovery" /> : null}
       {stage === 'votes' ? (
         <VoteProgress claimId={claimId} words={claim.words} federation={federation} report={report}>

@@ -17,3 +17,16 @@ export function DoubtNotice(props: {
     </Alert>
   );
 }
+
+/** Says that guardians can bring back the version from before the loss, which closing the backup would give up. */
+export function EarlierNotice(props: {
+  readonly backups: readonly { readonly hasEarlier?: true }[] | undefined;
+}): React.JSX.Element | null {
+  const { t } = useTranslation();
+  if (props.backups?.some(({ hasEarlier }) => hasEarlier) !== true) return null;
+  return (
+    <Alert color="yellow" variant="light" role="note" icon={<Icon name="warning" />} title={t('doubt.earlier.title')}>
+      {t('doubt.earlier.text')}
+    </Alert>
+  );
+}

@@ -9,7 +9,7 @@ import { portalClient } from '../device/client.js';
 import { StorageWarning } from '../shell/storage-warning.js';
 import { OfferList } from './conditions-choice.js';
 import { ChooseConditions, ConfirmConditions } from './confirm-conditions.js';
-import { DoubtNotice } from './doubt-notice.js';
+import { DoubtNotice, EarlierNotice } from './doubt-notice.js';
 import { NextGuess } from './guess-form.js';
 import type { Opened, OpenedBackup } from './open-backups.js';
 import { isPartialReport, PartialReportError } from './partial-report.js';
@@ -35,6 +35,7 @@ function BackupSecrets(props: {
   return (
     <>
       <DoubtNotice doubt={props.backup.doubt} kind="recovery" />
+      <EarlierNotice backups={[props.backup]} />
       <ShiftedSeedNotice secrets={secrets} />
       {secrets.map((secret, at) => (
         <SecretCard

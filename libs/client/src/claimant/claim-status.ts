@@ -21,7 +21,7 @@ import { confirmClaimActs } from '../owner/acts/send-act.js';
 import { changeClaim, getStoredClaim, loadClaim, type OpenedClaim } from './claim/claim-session.js';
 import { summarizeClaim, type ClaimSummary } from './claim/claim-summary.js';
 import { disputeIn } from './claim/dispute.js';
-import { doubtIn } from './claim/doubt.js';
+import { doubtIn, earlierIn } from './claim/doubt.js';
 import { evidenceReport, type EvidenceReport } from './claim/documents.js';
 import { isFinished, isRecovery } from './claim/erased-secrets.js';
 import { outlookOf, type ClaimOutlook } from './claim/outlook.js';
@@ -65,6 +65,8 @@ export interface ClaimedBackupStatus extends ClaimableVersion {
   readonly claimAgainAt?: number;
   /** Set if someone else may have chosen its seeds. Adopt none of them: lead the user to move their funds to a new seed. */
   readonly doubt?: SeedDoubt;
+  /** Set if it replaced a version from before the phone was lost. Tell the user that guardians can bring that one back. */
+  readonly hasEarlier?: true;
   /** The unlock method of the claimed path; `name` and `quorum` need no input. Null if the backup lacks that path. */
   readonly unlock: PathHeader['unlock'] | null;
 }
@@ -180,6 +182,7 @@ export function buildStatusReport(
       ...statusOf(backup, size),
       ...deletionOf(backup, size),
       ...doubtIn(claim.stored, backup, size),
+      ...earlierIn(backup, size),
       unlock: unlockOf(claim.stored, backup),
       isMeant: backup === selected && others.length === 0,
     })),

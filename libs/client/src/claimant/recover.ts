@@ -34,7 +34,7 @@ import { collectTickets } from './recovery/collect-tickets.js';
 import { stretchEarly } from './recovery/early-stretch.js';
 import { evaluateGuess, type CorrectGuess } from './recovery/evaluate-guess.js';
 import { blameFor, makeGuess } from './recovery/make-guess.js';
-import { doubtIn } from './claim/doubt.js';
+import { doubtIn, earlierIn } from './claim/doubt.js';
 import { deletionOf } from './claim/select-backup.js';
 import { disputeIn } from './claim/dispute.js';
 import { agreedBackups, queryClaim, type AgreedBackup } from './claim/query-claim.js';
@@ -92,6 +92,8 @@ export interface Recovered {
   readonly isDeletionVoid?: true;
   /** Set if someone else may have chosen its seeds. Adopt none of them: lead the user to move their funds to a new seed. */
   readonly doubt?: SeedDoubt;
+  /** Set if it replaced a version from before the phone was lost. Tell the user that guardians can bring that one back. */
+  readonly hasEarlier?: true;
   readonly culprits: readonly Culprit[];
   readonly ownership: Ownership;
 }
@@ -176,7 +178,7 @@ export async function recoverReviewed(
     const ownership = await settleOwnership(context, correct, wanted);
     planKey.wipe();
     executorPhrase?.wipe();
-    const deletion = deletionOf(correct.guess.backup, correct.guess.claim.federation.config.size);
+    const { size } = correct.guess.claim.federation.config;
     return {
       manifestId,
       backupId,
@@ -186,7 +188,8 @@ export async function recoverReviewed(
       ...(isLockedByName(body.header) && { lock: 'name' }),
       secrets,
       createdAt,
-      ...deletion,
+      ...deletionOf(correct.guess.backup, size),
+      ...earlierIn(correct.guess.backup, size),
       ...(doubt && { doubt }),
       culprits,
       ownership,

@@ -76,6 +76,8 @@ export const caseBackup = z.object({
   overriddenAt: timestampField.nullable(),
   /** The key and backups that an override of this backup would cover; null once this guardian has signed it. */
   toOverride: z.object({ ownerKey: z.string(), backupIds: z.array(idText) }).nullable(),
+  /** Present if an owner key changed the backup after its loss, so that guardians should override that key from then. */
+  lostKey: z.object({ ownerKey: z.string(), since: timestampField }).optional(),
   /** All three exclude successful attempts. */
   guesses: z.object({ spent: z.int(), limit: z.int(), left: z.int() }),
   /** Inheritance claims only: the owner's conditions for heirs and instructions for guardians. */

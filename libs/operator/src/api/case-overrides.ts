@@ -129,7 +129,7 @@ export const keyHistory = z.object({
   hasOtherNames: z.boolean(),
   /** Inheritance claims only: the day of death in this guardian's approval. */
   diedOn: z.string().nullable(),
-  /** Inheritance claims only: the earliest date, unless one is adopted. */
+  /** Inheritance claims only: the earliest date, unless one is adopted. It is the death, or a loss that a recovery recorded. */
   earliestSince: dayOfDeath.nullable(),
   /** This node's time, which a date must not exceed. */
   now: timestampField,

@@ -27,8 +27,6 @@ export interface CaseBackupFacts {
   readonly wasMatched?: boolean;
   /** Present for a version that guardians must match to the claim, because it has no sentence. */
   readonly byName?: Pick<ByName, 'matchedBy' | 'isMatched'> | null;
-  /** From `isReplacementAfterLoss`. */
-  readonly isAfterLoss?: boolean;
   /** Null for a recovery. */
   readonly terms: HeirsTerms | null;
   /** Guardians whose override of the present owner key counts in the current config. */
@@ -65,6 +63,8 @@ export interface CaseFacts extends Pick<
   readonly laterChecks?: readonly LaterCheck[] | undefined;
   readonly joins: readonly { readonly id: string; readonly knownAt: number }[];
   readonly backups: readonly CaseBackupFacts[];
+  /** The unreleased backups that a lost key has changed, by `findChangeAfterLoss`, and on which this guardian has not overridden it. */
+  readonly changedAfterLoss?: readonly string[];
   /** How many backups owners have vetoed before the votes that let heirs' backups be evaluated. */
   readonly earlyVetoes: 'none' | 'some' | 'all';
   /** From `findDateTask` and `findRevocationTask`. An override outlives its claim, and so can these. */

@@ -75,14 +75,17 @@ function backupStage({ state, refusal, guesses, matchedBy, byName }: CaseBackupF
 function tasksOf(facts: CaseFacts, stage: CaseStage): readonly CaseTask[] {
   if (facts.self === null || facts.ownDecision === 'reject') return [];
   const ofBackups = facts.backups.flatMap((backup) =>
-    [
-      findCertificateTask(facts, backup),
-      findOverride(facts, backup) ?? findRestoration(facts, backup),
-      findUnlock(facts, backup),
-    ].flatMap((task) => (task === null ? [] : [{ ...task, backupIds: [backup.backupId] }])),
+    [findCertificateTask(facts, backup), findOverride(facts, backup), findUnlock(facts, backup)].flatMap((task) =>
+      task === null ? [] : [{ ...task, backupIds: [backup.backupId] }],
+    ),
   );
   const isEarly = facts.approvedAt === null && stage !== 'released';
-  return [...objectionTasks(facts, stage), ...(isEarly ? beforeQuorum(facts).tasks : nameTasks(facts)), ...ofBackups];
+  return [
+    ...objectionTasks(facts, stage),
+    ...(isEarly ? beforeQuorum(facts).tasks : nameTasks(facts)),
+    ...ofBackups,
+    ...restorationTasks(facts, ofBackups),
+  ];
 }
 
 /** One task for each topic, in the order in which to do them. */
@@ -141,12 +144,12 @@ function findOverride(facts: CaseFacts, { backupId, overriders, isOverridden }: 
   return isNeeded ? { kind: 'override', occasion: backupId } : null;
 }
 
-/** The first approvers to override need no colleague's example if the backup was replaced after she lost her phone. */
-function findRestoration({ self, ownDecision }: CaseFacts, backup: CaseBackupFacts): Task | null {
-  const { backupId, isAfterLoss, isOverridden, overriders, state } = backup;
-  const isOpen = ownDecision === 'approve' && state.status !== 'released' && !isOverridden;
-  const isWanted = isAfterLoss === true && overriders.every((index) => index !== self);
-  return isOpen && isWanted ? { kind: 'restore-earlier', occasion: backupId } : null;
+/** The first approvers to override need no colleague's example if the backup was changed after she lost her phone. */
+function restorationTasks({ ownDecision, changedAfterLoss = [] }: CaseFacts, others: readonly CaseTask[]): CaseTask[] {
+  const asked = others.flatMap(({ kind, backupIds }) => (kind === 'override' ? backupIds : []));
+  return changedAfterLoss
+    .filter((id) => ownDecision === 'approve' && !asked.includes(id))
+    .map((id) => ({ kind: 'restore-earlier', occasion: id, backupIds: [id] }));
 }
 
 function findUnlock({ self }: CaseFacts, { backupId, guesses }: CaseBackupFacts): Task | null {

@@ -39,6 +39,8 @@ export const claimedBackup = z.object({
   isVoid: z.boolean().optional(),
   /** Present if the claimant must move the funds of this version's seeds to new ones. */
   doubt: z.enum(SEED_DOUBTS).optional(),
+  /** Set if this version replaced one from before the owner lost her phone, which an override would bring back. */
+  hasEarlier: z.boolean().optional(),
   /** For a recovery: set if the new owner must ask in a check-up whether she has conditions to choose. */
   hasOtherPolicies: z.boolean().optional(),
   /** Highest attempt number counted here and the limit in force (successful attempts already added). */

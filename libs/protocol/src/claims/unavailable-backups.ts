@@ -1,4 +1,5 @@
 /** Tells a claimant why the claim cannot open a backup (docs/protocol/claims.md). */
+import { findChangeAfterLoss, type LossViewer } from '../decision/by-name/after-loss.js';
 import { withoutUnmatched } from '../decision/claim-views.js';
 import type { ClaimedVersion } from '../decision/claimed-versions.js';
 import { hasExpiredFor, isClosedStatus, type ClaimState } from '../decision/status/claim-state.js';
@@ -44,6 +45,23 @@ export function backupsNeedingNewClaim(state: ClaimState, versions: readonly Cla
   if (state.approvedAt === null || isClosedStatus(state.status) || versions.some((each) => each.isClaimable)) return [];
   const older = versions.filter(({ unclaimable }) => unclaimable !== 'loosened');
   return unavailableBackups('recovery', older, []).filter(({ reason }) => reason === 'expired');
+}
+
+/**
+ * A recovery learns with the match that a backup is deleted or renamed, so that an override's delay can start at once (promise 7).
+ * One that she closed herself is left out while she waits for another.
+ */
+export function goneAfterMatch(
+  state: ClaimState,
+  versions: readonly ClaimedVersion[],
+  viewer: LossViewer,
+): UnavailableBackup[] {
+  if (state.approvedAt === null || isClosedStatus(state.status)) return [];
+  const matched = new Set(versions.filter(({ byName }) => byName?.isMatched === true).map(({ backupId }) => backupId));
+  const hasNone = versions.every(({ isClaimable }) => !isClaimable);
+  return unavailableBackups('recovery', versions, [])
+    .filter(({ backupId, reason }) => matched.has(backupId) && (reason === 'deleted' || reason === 'renamed'))
+    .filter(({ backupId }) => hasNone || findChangeAfterLoss(backupId, versions, viewer) !== null);
 }
 
 /** Lists the backups without a claimable version, for a claimant who {@link mayLearnOfLosses}. */

@@ -264,7 +264,8 @@ export class Claim {
   ): this {
     const { story, claimId } = this;
     const item = story.items.get(backupId);
-    if (item !== undefined) item.matches = [...(item.matches ?? []), { claimId, lostAt, issuedAt: story.now }];
+    const signed = guardians.map((index) => ({ claimId, lostAt, issuedAt: story.now, by: { index } }));
+    if (item !== undefined) item.matches = [...(item.matches ?? []), ...signed];
     for (const index of guardians)
       this.backupMatches.push({
         backupId,

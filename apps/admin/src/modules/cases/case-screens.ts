@@ -1,4 +1,4 @@
-import type { CaseKey, TaskView, CaseView } from '@wardkeep/operator';
+import type { CaseBackup, CaseKey, TaskView, CaseView } from '@wardkeep/operator';
 import { LIMITS } from '@wardkeep/protocol/internal';
 import { awaitingMatch } from './by-name/grounds-draft.js';
 import { backupsWithTask, isInReach, isUnderWay } from './case-state.js';
@@ -108,6 +108,17 @@ export function openFlows(caseView: CaseView, self: number | null): CaseScreen[]
   ];
 }
 
+/** After a recovery, the lost key is no longer the one in force. */
+export function lostKeyFlows(
+  caseView: CaseView,
+  { backupId, manifestId, lostKey, toOverride }: CaseBackup,
+): CaseScreen[] {
+  if (lostKey === undefined || toOverride?.ownerKey === lostKey.ownerKey) return [`override.${manifestId}`];
+  return keysOf(caseView)
+    .filter(({ ownerKey, backupIds }) => ownerKey === lostKey.ownerKey && backupIds.includes(backupId))
+    .map(keyScreen);
+}
+
 function flowsOfTask(caseView: CaseView, task: TaskView): CaseScreen[] {
   if (task.kind === 'question')
     return (caseView.keyQuestions ?? []).flatMap(({ id, kind }) => when(kind === task.question, `question.${id}`));
@@ -120,7 +131,7 @@ function flowsOfTask(caseView: CaseView, task: TaskView): CaseScreen[] {
   const keys = (caseView.overriddenKeys ?? []).filter(({ tasks }) => tasks.includes(kind));
   if (kind === 'revoke-override') return keys.map(({ ownerKey }) => `revoke.${ownerKey}` as const);
   if (kind === 'restore-earlier')
-    return backupsWithTask(caseView, kind).map(({ manifestId }) => `override.${manifestId}` as const);
+    return backupsWithTask(caseView, kind).flatMap((each) => lostKeyFlows(caseView, each));
   if (kind !== 'override' && kind !== 'unlock') return [kind];
   const ofBackups = backupsWithTask(caseView, kind).map(({ manifestId }) => `${kind}.${manifestId}` as const);
   return kind === 'unlock'

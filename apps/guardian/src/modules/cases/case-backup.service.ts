@@ -7,6 +7,7 @@ import { PlanService } from '../backups/policies/plan.service.js';
 import { BackupPartRepository } from '../backups/storage/backup-part.repository.js';
 import { findHeader } from '../backups/storage/stored-backup.js';
 import { VersionInviteRepository } from '../backups/storage/version-invite.repository.js';
+import { changeAfterLossOf } from '../claims/status/changes-after-loss.js';
 import type { BackupSnapshot, ClaimSnapshot } from '../claims/status/claim-snapshot.js';
 import { GroundsService, waysToReach } from '../claims/voting/grounds.service.js';
 import { findUnsignedOverride } from '../claims/voting/own-overrides.js';
@@ -82,6 +83,7 @@ export class CaseBackupService {
     // Correct guesses do not count against the limit, here or in an unlock. Failures on other claimable versions do.
     const spent = counter.last - counter.successes + counter.elsewhere;
     const refusal = (await this.answers.findRefusal(snapshot, backup)) ?? (held === null ? 'PARTS_NOT_HELD' : null);
+    const lostKey = changeAfterLossOf(snapshot, backupId)?.toOverride ?? null;
     const isVetoed = state.status === 'vetoed' || refusal === 'CLAIM_VETOED';
     return {
       manifestId,
@@ -110,6 +112,7 @@ export class CaseBackupService {
       ...(isVetoed && backup.isDisputed && { isDisputed: true }),
       overriddenAt: backup.overriddenAt,
       toOverride: this.findOverride(backup, snapshot),
+      ...(lostKey !== null && { lostKey }),
       guesses: { spent, limit: counter.limit, left: guessesLeft(counter.limit, spent) },
       heirs: await this.heirs.describeBackup(backup, snapshot, people),
       ...(await this.inviterOf(backup, snapshot)),

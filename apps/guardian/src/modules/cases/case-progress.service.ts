@@ -4,7 +4,6 @@ import {
   claimRules,
   currentSignatures,
   guessesLeft,
-  isReplacementAfterLoss,
   isWillAtStake,
   keyToOverride,
   type WillStatus,
@@ -13,6 +12,7 @@ import {
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';
+import { changeAfterLossOf } from '../claims/status/changes-after-loss.js';
 import type { BackupSnapshot, ClaimSnapshot, ItemSnapshot, WillSnapshot } from '../claims/status/claim-snapshot.js';
 import { DismissalService } from '../claims/pause/dismissal.service.js';
 import { ClaimStatusService } from '../claims/status/claim-status.service.js';
@@ -70,6 +70,7 @@ export class CaseProgressService {
         ...(await Promise.all(claimable.map((backup) => this.backupFactsOf(backup, snapshot)))),
         ...(await Promise.all(willsShown(snapshot).map((will) => this.willFactsOf(will, snapshot)))),
       ],
+      changedAfterLoss: changedAfterLoss(snapshot, self),
       keyTasks: await this.overrides.listTasks(snapshot, self),
       earlyVetoes: await this.earlyVetoesOf(snapshot),
       now: this.clock.now(),
@@ -87,7 +88,6 @@ export class CaseProgressService {
       heldSince: Math.min(...versions.map((version) => version.row.committed_at ?? 0)),
       terms,
       byName: backup.byName,
-      isAfterLoss: isReplacementAfterLoss(backup, versions),
       overriders: overridersOf(backup, snapshot),
       isOverridden: backup.overriddenAt !== null,
       guesses: ['waiting', 'releasable'].includes(state.status) ? await this.guessesOf(backup, snapshot) : null,
@@ -154,6 +154,18 @@ function overridersOf({ row, vetoedBy }: ItemSnapshot, { facts, membership }: Cl
     ({ backupId, ownerKey }) => backupId === row.backup_id && ownerKey === keyToOverride(row.owner_key, vetoedBy),
   );
   return overrides.map(({ guardian }) => guardian);
+}
+
+/** Includes deleted and renamed backups, which have no claimable version. */
+function changedAfterLoss(snapshot: ClaimSnapshot, self: number | undefined): string[] {
+  const { backups, facts, membership } = snapshot;
+  const ids = new Set(backups.filter(({ byName }) => byName?.isMatched === true).map(({ backupId }) => backupId));
+  for (const { backupId, state } of backups) if (state.status === 'released') ids.delete(backupId);
+  const own = currentSignatures(facts, membership).filter(({ guardian }) => guardian === self);
+  return [...ids].filter((id) => {
+    const key = changeAfterLossOf(snapshot, id)?.toOverride?.ownerKey;
+    return key !== undefined && !own.some(({ backupId, ownerKey }) => backupId === id && ownerKey === key);
+  });
 }
 
 /** The wills that are at stake, or on which a guardian has begun an override. */

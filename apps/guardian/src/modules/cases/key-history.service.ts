@@ -8,6 +8,7 @@ import {
   currentSignatures,
   earliest,
   EARLIEST_ZONE_MS,
+  findAgreedLoss,
   isDatedSignature,
   isReached,
   type OwnerAct,
@@ -55,11 +56,12 @@ export class KeyHistoryService {
     const approval = self === null ? undefined : findApproval(snapshot, self.index);
     const death = approval && correctedApproval(approval, snapshot.ballots).body.death;
     const isApproved = snapshot.state.approvedAt !== null;
+    const losses = snapshot.backups.map(({ record }) => findAgreedLoss(record, ownerKey, snapshot.membership.size));
     return {
       acts: await this.describeActs(snapshot, ownerKey),
       otherKeys: isApproved ? await this.listOtherKeys(snapshot, ownerKey) : [],
       hasOtherNames: isApproved && (await this.hasOtherNames(snapshot, ownerKey)),
-      earliestSince: death === undefined ? null : Date.parse(death.date) - EARLIEST_ZONE_MS,
+      earliestSince: death === undefined ? null : earliest(Date.parse(death.date) - EARLIEST_ZONE_MS, ...losses),
       diedOn: death?.date ?? null,
       now: this.clock.now(),
     };

@@ -11,6 +11,7 @@ import {
 import { Database } from '../../platform/database/index.js';
 import { PlanKeyService } from '../backups/policies/plan-key.service.js';
 import { ClaimIdentityService } from '../claims/identity/claim-identity.service.js';
+import { changeAfterLossOf } from '../claims/status/changes-after-loss.js';
 import type { BackupSnapshot, ClaimSnapshot, WillSnapshot } from '../claims/status/claim-snapshot.js';
 import { CarriedPolicyService } from './carried-policy.service.js';
 import { PathCommitmentsService } from './path-commitments.service.js';
@@ -60,6 +61,7 @@ export class ClaimedItemsService {
         ...(claim.kind === 'recovery' && deletedAt !== null && { deletedAt }),
         ...(claim.kind === 'recovery' && voidDeletedAt !== null && { voidDeletedAt }),
         ...(backup.byName?.doubt && { doubt: backup.byName.doubt }),
+        ...(changeAfterLossOf(snapshot, backup.backupId)?.hasEarlier === true && { hasEarlier: true }),
         ...(backup.claimAgainAt !== null && { claimAgainAt: backup.claimAgainAt }),
         ...(backup.isOlder && { isOlder: true }),
         ...((backup.isSuspect || (backup.isVoid && hasOlder)) && { isVoid: true }),

@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import {
   backupsNeedingNewClaim,
   countedMatches,
+  goneAfterMatch,
   isLockedByName,
   type LostBackup,
   mayLearnOfLosses,
@@ -11,6 +12,7 @@ import {
 import { Database, together } from '../../platform/database/index.js';
 import { BackupRepository, type BackupRow } from '../backups/storage/backup.repository.js';
 import { ClaimKindRegistry } from '../claims/claim-kind.registry.js';
+import { lossViewerOf } from '../claims/status/changes-after-loss.js';
 import type { ClaimSnapshot } from '../claims/status/claim-snapshot.js';
 import { findHeader } from '../backups/storage/stored-backup.js';
 import { InheritanceIdentityService } from '../inheritance/inheritance-identity.service.js';
@@ -34,7 +36,8 @@ export class UnavailableBackupsService {
   async list(snapshot: ClaimSnapshot, now: number): Promise<UnavailableBackup[]> {
     const { claim, state, backups, damaged } = snapshot;
     if (claim.lookup_tag === null) return [];
-    if (!mayLearnOfLosses(claim.kind, state, now)) return backupsNeedingNewClaim(state, backups);
+    if (!mayLearnOfLosses(claim.kind, state, now))
+      return [...backupsNeedingNewClaim(state, backups), ...goneAfterMatch(state, backups, lossViewerOf(snapshot))];
     const tags = (await this.kinds.get(claim.kind).listTags?.(this.db, snapshot)) ?? [claim.lookup_tag];
     const unreadable = await together(damaged.map((manifestId) => this.backups.find(this.db, manifestId)));
     const ended = await together(tags.map((tag) => this.backups.listEnded(this.db, tag)));

@@ -29,6 +29,7 @@ export function DoubtedItem(props: {
   if (backup.isDisowned === true) return <Text>{t('list.doubted.disowned')}</Text>;
   return (
     <Stack gap="sm">
+      {backup.doubt === 'after-loss' ? <Text fw={600}>{t('list.doubted.earlier')}</Text> : null}
       <List type="ordered" spacing="xs">
         {STEPS.map((step) => (
           <List.Item key={step}>{t(`list.doubted.steps.${step}`)}</List.Item>

@@ -6,7 +6,7 @@ import { Hint, Icon, LeaveQuestion, Page, SectionCard, useFormat, useSaving } fr
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
-import { DoubtNotice } from '../../recovery/doubt-notice.js';
+import { DoubtNotice, EarlierNotice } from '../../recovery/doubt-notice.js';
 import { asText, SecretCard, useWipeOnUnmount } from '../../recovery/secret-card.js';
 import { ShiftedSeedNotice } from '../../recovery/shifted-seed-notice.js';
 import { titleOf } from '../../recovery/secret-display.js';
@@ -70,6 +70,7 @@ function Secrets(props: {
   return (
     <>
       <DoubtNotice doubt={item.doubt} kind="inheritance" />
+      <EarlierNotice backups={[item]} />
       {secrets.filter(isMessage).map((secret, at) => (
         <Message key={at} secret={secret} onKept={() => onKept(secret)} />
       ))}

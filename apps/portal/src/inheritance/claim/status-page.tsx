@@ -7,6 +7,7 @@ import { useTranslation } from 'react-i18next';
 import { AwaitedNotice } from '../../recovery/awaited-notice.js';
 import { PauseNotice } from '../../recovery/pause-notice.js';
 import { VoidedNotice } from '../../recovery/voided-notice.js';
+import { EarlierNotice } from '../../recovery/doubt-notice.js';
 import { UnavailableNotice } from '../../recovery/unavailable-notice.js';
 import { UnmatchedNotice } from '../../recovery/unmatched-notice.js';
 import { useDisputeStep } from '../../recovery/use-dispute-step.js';
@@ -64,6 +65,7 @@ export function StatusPage(props: {
   return (
     <Page key={stage} title={t(`heirs.titles.${stage}`)} text={t(text, facts)}>
       <UnavailableNotice backups={report?.unavailable} />
+      <EarlierNotice backups={report?.backups} />
       <ReleasedNotice claimId={claimId} items={items} />
       {top}
       <PauseNotice report={report} />

@@ -6,7 +6,7 @@ import { useTask } from '../../device/use-task.js';
 /** An opened item. It is never stored. */
 export interface OpenedItem extends Pick<
   Recovered,
-  'manifestId' | 'backupId' | 'label' | 'secrets' | 'createdAt' | 'doubt'
+  'manifestId' | 'backupId' | 'label' | 'secrets' | 'createdAt' | 'doubt' | 'hasEarlier'
 > {
   /** Milliseconds since 1970. */
   readonly openedAt: number;
@@ -48,10 +48,20 @@ export function useOpening(claimId: string, onTried: () => void): Opening {
             secrets,
             createdAt,
             doubt,
+            hasEarlier,
           } = await client.recover({ ...input, backup: manifestId }, options);
           setOpened((before) => [
             ...before,
-            { manifestId, backupId, label, secrets, createdAt, ...(doubt && { doubt }), openedAt: Date.now() },
+            {
+              manifestId,
+              backupId,
+              label,
+              secrets,
+              createdAt,
+              ...(doubt && { doubt }),
+              ...(hasEarlier && { hasEarlier }),
+              openedAt: Date.now(),
+            },
           ]);
         },
       });

@@ -30,6 +30,15 @@ export function doubtIn(
   return doubt === undefined ? doubtOf(version, size) : { doubt };
 }
 
+/** Set if enough guardians report that the version replaced one from before the loss. */
+export const earlierIn = (
+  { views }: Pick<AgreedBackup, 'views'>,
+  size: FederationSize,
+): { readonly hasEarlier?: true } =>
+  [...views.values()].filter(({ hasEarlier }) => hasEarlier === true).length >= believedCount(size)
+    ? { hasEarlier: true }
+    : {};
+
 /** Whether enough guardians report backups that await a match. */
 export const hasUnmatchedIn = (responses: QueriedClaim['responses'], size: FederationSize): boolean =>
   [...responses.values()].filter(({ hasUnmatched }) => hasUnmatched === true).length >= believedCount(size);

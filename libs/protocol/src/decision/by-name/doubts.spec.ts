@@ -1,7 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { deriveOwners } from '../owner/owner-state.js';
 import { type Claim, DAY, QUORUM, START, Story, willFor } from '../story.fixture.js';
-import { isReplacementAfterLoss } from './doubts.js';
 import { mayIdBeKnown, policiesWithHerContact } from './grounds.js';
 
 const enrolled = () => new Story().enrolByName('a');
@@ -36,10 +35,9 @@ describe('doubts', () => {
       .approve()
       .matchBackup('a', 'kit', [1, 2], START + 3 * DAY);
     claim.matchBackup('a', 'kit', [3], START + DAY);
-    const asksOverride = () => isReplacementAfterLoss(claim.version('a2'), claim.derive().versions);
-    expect([doubtOf(claim, 'a2'), asksOverride()]).toEqual(['after-loss', true]);
+    expect(doubtOf(claim, 'a2')).toBe('after-loss');
     claim.override('phone', START + DAY).story.wait(8);
-    expect([doubtOf(claim), doubtOf(claim, 'a2'), asksOverride()]).toEqual([null, 'after-loss', false]);
+    expect([doubtOf(claim), doubtOf(claim, 'a2')]).toEqual([null, 'after-loss']);
     expect(claim.version('a1')).toMatchObject({ isClaimable: true, state: { status: 'releasable' } });
   });
 
@@ -53,7 +51,7 @@ describe('doubts', () => {
 
   it('outlast the claim, unless she renews what it took over', () => {
     const story = enrolled().wait(1).recover('a', 'new').wait(1);
-    expect(doubtOf(story.claim().approve().matchBackup('a'))).toBe('several-keys');
+    expect(doubtOf(story.claim().approve().matchBackup('a'))).toBe('unrenewed');
     expect(doubtOf(story.renew('a').wait(1).claim().approve().matchBackup('a'), 'a2')).toBeNull();
   });
 });

@@ -1,10 +1,11 @@
 /** When a matched backup may still hold a seed that someone else chose (docs/protocol/by-name.md#doubts). */
-import { earliest } from '../../times.js';
+import { earliest, isReached } from '../../times.js';
 import type { ClaimedVersion } from '../claimed-versions.js';
 import { keyChangesOf, provenChangesOf, reachable, takeOversOf } from '../owner/key-chain.js';
 import { madeAt, type ClaimRecord, type ItemRecord } from '../owner/records.js';
 import type { SeedDoubt } from '../seed-doubt.js';
 import { countedMatches, needsMatch } from './backup-match.js';
+import { matchesAgainst } from './recorded-losses.js';
 
 /** Adds its doubt to each version that needs a match. The gravest comes first. */
 export function withDoubts(versions: readonly ClaimedVersion[], claim: ClaimRecord): readonly ClaimedVersion[] {
@@ -15,7 +16,8 @@ export function withDoubts(versions: readonly ClaimedVersion[], claim: ClaimReco
     if (version.record.versions.some((each) => each.manifestId === version.manifestId && !needsMatch(each)))
       return null;
     if (isAfterLoss(version)) return 'after-loss';
-    if (hasSeveralKeys || wasLeftUnrenewed(version, claim)) return 'several-keys';
+    if (hasSeveralKeys) return 'several-keys';
+    if (wasLeftUnrenewed(version, claim)) return 'unrenewed';
     return restsOnContactOnly(version, claim) ? 'contact-only' : null;
   };
   return versions.map((version) =>
@@ -32,19 +34,18 @@ function restsOnContactOnly({ backupId }: ClaimedVersion, claim: ClaimRecord): b
   });
 }
 
-/** Whoever has her phone can replace the seed. If she still had it at a meeting, it may have been stolen on her way home. */
-function isAfterLoss(version: ClaimedVersion): boolean {
-  const afterMeetings = (version.byName?.matches ?? []).map(({ issuedAt }) => issuedAt + 1);
-  return version.isSuspect || isMadeSince(version, earliest(findLostAt(version), ...afterMeetings));
-}
-
-/** The earliest date counts, so that no guardian can hide a later version. */
-const findLostAt = ({ byName }: ClaimedVersion): number | null =>
-  earliest(...(byName?.matches ?? []).map(({ lostAt }) => lostAt));
-
-function isMadeSince({ record, manifestId }: ClaimedVersion, time: number | null): boolean {
+/**
+ * Whoever has her phone can replace the seed. If she still had it at a meeting, it may have been stolen on her way home. The earliest
+ * date counts, so that no guardian can hide a later version.
+ */
+function isAfterLoss({ record, manifestId, byName, isSuspect }: ClaimedVersion): boolean {
   const version = record.versions.find((each) => each.manifestId === manifestId);
-  return time !== null && version !== undefined && madeAt(record, version) >= time;
+  if (isSuspect || version === undefined) return isSuspect;
+  const matches = [...(byName?.matches ?? []), ...matchesAgainst(record, version.madeBy)];
+  return isReached(
+    earliest(...matches.flatMap(({ lostAt, issuedAt }) => [lostAt, issuedAt + 1])),
+    madeAt(record, version),
+  );
 }
 
 /** At most one of several owners is the claimant. A backup fits once t guardians have matched it, so one cannot raise a doubt. */
@@ -67,22 +68,9 @@ const holderBefore = (item: ItemRecord, { claimId }: ClaimRecord): string =>
   keyChangesOf(item).find((each) => each.backupId === item.backupId && each.claimId === claimId)?.from ?? item.ownerKey;
 
 /**
- * An app renews what it has recovered, unless it doubts the seed. That doubt must outlast the claim: if she loses her next
- * phone too, the thief's version is older than that loss, and the planter's is under her own key.
+ * An app renews what it has recovered, unless it doubts the seed. That doubt must outlast the claim, although a planter's
+ * version is then under her own key, and a later guardian may lack the matches that recorded her loss.
  */
 function wasLeftUnrenewed({ record, manifestId }: ClaimedVersion, { claimId }: ClaimRecord): boolean {
   return takeOversOf(record).some((each) => each.claimId !== claimId && each.manifestId === manifestId);
-}
-
-/**
- * Whether a version replaced a matched one after her loss. Guardians should then override the key from that date, which brings
- * her own version back (promise 7). The thief's may have a sentence of his choice.
- */
-export function isReplacementAfterLoss(version: ClaimedVersion, all: readonly ClaimedVersion[]): boolean {
-  if (!version.isClaimable || version.isSuspect) return false;
-  return all.some((earlier) => {
-    const lostAt = findLostAt(earlier);
-    const isMatched = earlier.backupId === version.backupId && earlier.byName?.isMatched === true;
-    return isMatched && isMadeSince(version, lostAt) && !isMadeSince(earlier, lostAt);
-  });
 }

@@ -145,6 +145,7 @@ export interface BackupMatch extends KnownMatch {
 /** A `backup-match` as its item's record keeps it, beyond the end of its claim. */
 export interface ItemMatch extends Pick<BackupMatch, 'lostAt' | 'issuedAt'> {
   readonly claimId: string;
+  readonly by: { readonly index: number };
 }
 
 /** A guardian's `will-match`. */

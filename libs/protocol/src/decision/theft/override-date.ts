@@ -20,23 +20,25 @@ interface DatingFacts {
   readonly ownerKey: string;
   /** The item's standing overrides. */
   readonly overrides: readonly KeyOverride[];
+  /** From `findAgreedLoss`. */
+  readonly lostAt?: number | null;
   /** From the guardian's approval; undefined in a recovery. */
   readonly death: Pick<DeathProof, 'date'> | undefined;
 }
 
 /**
  * The owner can give any date in the past. Heirs cannot undo what she did in her lifetime (promise 1), so their date is not
- * before her death, unless a recovery under one of her names has reported the theft.
+ * before her death, unless a recovery under one of her names has reported the theft or recorded the loss.
  *
  * @param asked - required in a recovery; for heirs it defaults to the day of death
  */
 export function overrideDate(
   asked: number | undefined,
-  { ownerKey, overrides, death }: DatingFacts,
+  { ownerKey, overrides, lostAt, death }: DatingFacts,
   now: number,
 ): Verdict<'SINCE_INVALID', { readonly since: number }> {
   const overridesOfKey = adoptableOverrides(overrides).filter((each) => each.ownerKey === ownerKey);
-  const stolenAt = earliest(...overridesOfKey.map(({ since }) => since));
+  const stolenAt = earliest(lostAt, ...overridesOfKey.map(({ since }) => since));
   const diedAt = death && Date.parse(death.date);
   const since = asked ?? diedAt;
   if (since === undefined || since < 0)

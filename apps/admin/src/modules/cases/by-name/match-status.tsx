@@ -2,6 +2,7 @@ import { Alert, List, Stack, Text } from '@mantine/core';
 import type { CaseView } from '@wardkeep/operator';
 import { Icon, SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
+import { lostKeyFlows } from '../case-screens.js';
 import { currentVersions } from '../case-state.js';
 import { ScreenLink } from '../screen-link.js';
 import { type BackupByName, isByName, savedAfterLoss } from './grounds-draft.js';
@@ -21,6 +22,7 @@ function MatchStatus({ caseView, backup }: { readonly caseView: CaseView; readon
       ? t('byName.matchedBy', { name, grounds })
       : t('byName.matchedByWithLoss', { name, grounds, time: format.time(Math.min(...losses)) });
   };
+  const [override] = lostKeyFlows(caseView, backup);
   const hasOwnVersion = later.length < savedAt.length;
   return (
     <Stack gap="xs">
@@ -47,7 +49,7 @@ function MatchStatus({ caseView, backup }: { readonly caseView: CaseView; readon
               {t('byName.later.text', { times: format.list(later.map(format.time)) })}{' '}
               {t(hasOwnVersion ? 'byName.later.override' : 'byName.later.noneBefore')}
             </span>
-            {hasOwnVersion ? <ScreenLink to={`override.${backup.manifestId}`} label={t('override.open')} /> : null}
+            {hasOwnVersion && override !== undefined ? <ScreenLink to={override} label={t('override.open')} /> : null}
           </Stack>
         </Alert>
       )}

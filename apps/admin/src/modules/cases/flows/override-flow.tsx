@@ -64,11 +64,13 @@ function useOverrideDate({ caseView, scope }: Props, history: KeyHistory | undef
     .filter(
       (each) => caseView.heirs === null || (each.since !== null && isReached(history?.earliestSince, each.since)),
     );
+  const losses = caseView.backups.flatMap(({ lostKey }) => (lostKey?.ownerKey === scope.ownerKey ? lostKey.since : []));
   const { since, fields } = useDateQuestion({
     history,
     likelyDay: history?.diedOn ?? '',
     offers: [
       ...adoptable.map((each) => ({ name: t('override.ofRecovery'), since: each.since })),
+      ...losses.map((each) => ({ name: t('override.ofLoss'), since: each })),
       ...reported.map((each) => ({
         name: t(each.claimId === caseView.claimId ? 'override.ofFirstKey' : 'override.ofOtherCase'),
         since: each.since,

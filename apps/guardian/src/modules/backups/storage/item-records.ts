@@ -117,7 +117,12 @@ function addAct(lists: ActLists, row: StatementRow): void {
   else if (body?.type === 'policy')
     lists.policies.push({ ...act, id: row.id, body, isChange: row.shared === 1 && body.needsCommit !== true });
   else if (body?.type === 'backup-match')
-    lists.matches.push({ claimId: body.claimId, lostAt: body.lostAt, issuedAt: body.issuedAt });
+    lists.matches.push({
+      claimId: body.claimId,
+      lostAt: body.lostAt,
+      issuedAt: body.issuedAt,
+      by: { index: row.signer_index ?? 0 },
+    });
   else if (isTakeOver(body))
     lists.takeOvers.push({
       isUnopened: body.type === 'will-owner-key',

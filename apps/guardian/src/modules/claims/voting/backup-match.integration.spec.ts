@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { systemRng } from '@wardkeep/crypto/internal';
-import { type BackupMatchRequest, voteRequest } from '@wardkeep/operator';
+import { type BackupMatchRequest, overrideRequest, voteRequest } from '@wardkeep/operator';
 import {
   buildOwnerKey,
   type BuiltClaim,
@@ -25,6 +25,7 @@ import { BELOW_FLOOR, reportVersion } from '../../../testing/versions.fixture.js
 import { NameConfirmationService } from '../../inheritance/name-confirmation.service.js';
 import { idOf, type OwnerNode, RENEWAL, startOwnerNode } from '../status/owner-node.fixture.js';
 import { BackupMatchService } from './backup-match.service.js';
+import { OverrideService } from './override.service.js';
 
 const PAPERS = { decision: 'approve', identity: IDENTITY, method: 'in-person', documents: ['passport'] } as const;
 const NUMBER = '+254712345678';
@@ -157,6 +158,46 @@ describeOnBothEngines('a backup that is locked by a name', (databases) => {
     expect(await voteWith(built, stating(NUMBER), lostAt)).toBe('ok');
     await othersMatch(built, 'kit', { lostAt });
     expect([(await listed(built, replaced))?.doubt, await tasksOf(built)]).toEqual(['after-loss', ['restore-earlier']]);
+  });
+
+  it("lets her heir bring her version back, if she recovered only a thief's", async () => {
+    const lostAt = (node.clock.time += DAY);
+    node.clock.time += DAY;
+    const replaced = await enrol('grace', NUMBER, RENEWAL);
+    const hers = await node.openClaim();
+    await voteWith(hers, stating(NUMBER), lostAt);
+    await othersMatch(hers, 'kit', { lostAt });
+    node.clock.time += DELAY;
+    expect(await listed(hers, replaced)).toMatchObject({ doubt: 'after-loss', hasEarlier: true });
+    expect([await ada.release(hers, replaced), await takeOver(hers, replaced, true)]).toEqual(['ok', 'ok']);
+
+    node.clock.time += 60 * DAY;
+    const built = await heirs.claim();
+    const death = { ...APPROVE.death, date: new Date(node.clock.now() - DAY).toISOString().slice(0, 10) };
+    expect(await vote(built, { ...APPROVE, death, match: { grounds: [stating(NUMBER)], lostAt: null } })).toBe('ok');
+    const [claimId, backupId, ownerKey] = [built.claim.id, idOf(sealed), textOf(keyOf('grace'))];
+    for (const index of node.fewer) {
+      await heirs.approveAs(index, built);
+      await node.takeAs(index, 'backup-match', { claimId, backupId, ground: 'kit', lostAt: null });
+    }
+    expect(await tasksOf(built)).toContain('restore-earlier');
+    expect(await inCase(built, replaced)).toMatchObject({
+      lostKey: { ownerKey, since: lostAt },
+      byName: { doubt: 'after-loss' },
+    });
+    const override = (since: number) => {
+      const request = overrideRequest.parse({
+        method: 'in-person',
+        documents: ['passport'],
+        identity: HEIR,
+        backupId,
+        ownerKey,
+        since,
+      });
+      return codeOf(() => node.get(OverrideService).override(claimId, request, OPERATOR));
+    };
+    expect([await override(lostAt - 1), await override(lostAt)]).toEqual(['SINCE_INVALID', 'ok']);
+    expect(await tasksOf(built)).not.toContain('restore-earlier');
   });
 
   it('records a former name only on a ground that fits', async () => {

@@ -5,6 +5,7 @@ import {
   adoptableOverrides,
   backupIdField,
   type DatedSignature,
+  findAgreedLoss,
   isDatedSignature,
   isReached,
   overrideDate,
@@ -81,6 +82,7 @@ export class OverrideService {
       const dating = {
         ownerKey: scope.ownerKey,
         overrides: chosen.overrides,
+        lostAt: findAgreedLoss(chosen.record, scope.ownerKey, membership.size),
         death: correctedApproval(approval, snapshot.ballots).body.death,
       };
       const { since } = requireAllowed(overrideDate(asked.since, dating, this.clock.now()), claimProblem);

@@ -76,8 +76,8 @@ export const operatorEn = {
     text: 'Ask the claimant for the kit, or for the number or address that was enrolled.',
   },
   'restore-earlier': {
-    subject: 'A backup was replaced after its phone was lost',
-    text: 'Ask the claimant who replaced it. An override brings the earlier version back.',
+    subject: 'A backup was changed after its phone was lost',
+    text: 'Ask the claimant who changed it. An override brings it back as it was.',
   },
   'match-will': {
     subject: 'A will needs your match',

@@ -88,8 +88,8 @@ export const operatorEs: OperatorMessages = {
     text: 'Pedir al solicitante el kit, o el número o la dirección que se registró.',
   },
   'restore-earlier': {
-    subject: 'Una copia se sustituyó tras perderse su teléfono',
-    text: 'Preguntar al solicitante quién la sustituyó. Anular la clave devuelve la versión anterior.',
+    subject: 'Una copia se modificó tras perderse su teléfono',
+    text: 'Preguntar al solicitante quién la modificó. Anular la clave la devuelve a como estaba.',
   },
   'match-will': {
     subject: 'Un testamento necesita su cotejo',
