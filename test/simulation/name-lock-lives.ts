@@ -185,6 +185,18 @@ export const NAME_LOCK_LIVES: Readonly<Record<string, Script>> = {
     wait(8),
     opened([]),
   ),
+  'thief-changes-her-number-long-before-her-claim': life(
+    enrol(),
+    stealPhone,
+    wait(1),
+    on('Ada', the.changePlan, terms()),
+    wait(130),
+    claim('kit'),
+    concludeClaims,
+    opened([1]),
+    doubted(0),
+    async ({ items }) => assert.equal(items[0]!.policies.at(-1)!.mail, items[0]!.policies[0]!.mail),
+  ),
   'thief-drops-her-sentence': replacedByThief(WITH_SENTENCE, { isByName: true }),
   'thief-replaces-name-lock-after-the-meeting': life(
     enrol(),

@@ -172,12 +172,14 @@ function checkKeptConditions(life: Life, item: RealItem, signed: Policy, chosen:
   if (!isRight) life.fail('defaults', `the recovery renewed ${item.name} with ${JSON.stringify(conditionsOf(signed))}`);
 }
 
-/** Promise 1: a recovery signs nothing unasked if the conditions were loosened lately. */
+/** Promise 1: a recovery signs nothing unasked if the conditions were loosened lately, or changed after her loss. */
 function checkAsked(life: Life, claim: RealClaim, item: RealItem, { ownership }: Recovered): void {
   if (ownership.rotation === undefined || item.policies.length === 1) return;
   const [before, last] = item.policies.slice(-2) as [Policy, Policy];
   const isRecent = last.at > claim.openedAt - 7 * DAY && last.key === before.key && isLooser(item, last, before);
-  if (isRecent) life.fail('defaults', `${claim.name} signed conditions for ${item.name} without asking`);
+  const isAfterLoss = claim.backupMatches.some(({ lostAt }) => lostAt !== null && lostAt < last.at);
+  const isThiefs = isAfterLoss && last.isByThief && last.mail !== before.mail && item.versions.length === 1;
+  if (isRecent || isThiefs) life.fail('defaults', `${claim.name} signed conditions for ${item.name} without asking`);
 }
 
 /** Whether t guardians have signed a release. They can, although the payload is damaged and the claimant gets no secret. */

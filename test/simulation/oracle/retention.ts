@@ -79,12 +79,18 @@ export function mustBeErased(situation: Situation, item: Item, { erasure }: Vers
 const namesHeirs = ({ form }: Item, { will }: Policy): boolean =>
   form !== 'unplanned' && will !== null && will.executors.length > 0;
 
-/** A replaced plan is kept for 120 days, and with a retained version if it is its last or names its heirs. */
+/** A replaced plan is kept for 120 days, and with a retained version if it is its last or names its heirs, or the version has no sentence. */
 export function mustKeepPlan(situation: Situation, item: Item, policy: Policy): boolean {
   const version = item.versions.findLast(({ at }) => at <= policy.at)!;
   if (version.isLost || !mustBeKept(version)) return false;
   const next = item.policies.find(({ at }) => at > policy.at);
-  if (next === undefined || namesHeirs(item, policy) || item.versions.some((each) => each.policy === next)) return true;
+  if (
+    next === undefined ||
+    version.isByName ||
+    namesHeirs(item, policy) ||
+    item.versions.some((each) => each.policy === next)
+  )
+    return true;
   return situation.now < dateOf(situation, next.at, 'earliest') + RETENTION;
 }
 
@@ -97,8 +103,8 @@ export function mustErasePlan(situation: Situation, item: Item, policy: Policy):
   const isOfVersion = item.versions.some((each) => each.policy === policy || each.policy === next);
   const isKeptCondition = item.form === 'will' && lastOf(item.takeOvers) > policy.at;
   if ((isOfVersion || isKeptCondition) && !mustBeErased(situation, item, version)) return false;
-  const leftToHeirs = namesHeirs(item, policy) ? item.versions.filter(({ at }) => at <= policy.at) : [];
-  if (leftToHeirs.some((each) => !mustBeErased(situation, item, each))) return false;
+  const needing = item.versions.filter(({ at, isByName }) => at <= policy.at && (isByName || namesHeirs(item, policy)));
+  if (needing.some((each) => !mustBeErased(situation, item, each))) return false;
   const from = Math.max(
     dateOf(situation, Math.max(next.at, waitsRestartedAt(situation)), 'latest'),
     situation.guardian?.heldSince ?? 0,

@@ -5,6 +5,7 @@ import type { Change, Claim, Ending, Heir, Match, Name, Recovery, Signer, Versio
 import './cheaper-arrays.js';
 import { formOf, listTasks, override } from './cases.js';
 import { editedPaths } from './edits.js';
+import { MEMBERSHIP } from './federation.js';
 import { Node } from './node.js';
 import { heirOf, pathsFor, type StoredClaim, StoredItem, type Unsigned } from './records.js';
 
@@ -81,12 +82,12 @@ class RulesWorld implements World {
     );
   }
 
-  choose({ key }: Signer, id: string, heir: Heir | null): boolean {
+  choose({ key, person }: Signer, id: string, heir: Heir | null): boolean {
     const item = this.#node.findItem(id);
     if (item === undefined || item.record.versions.length === 0 || this.#node.refusesChange(key, id)) return false;
     if (this.#findChoice(item) === null) return false;
     item.addPolicy(pathsFor(heir, 'Ada', this.#ownVersion(item).paths.recovery === undefined), true, this.#step());
-    item.record.policies.at(-1)!.body.isChoice = true;
+    Object.assign(item.record.policies.at(-1)!.body, { isChoice: true, contact: person });
     return true;
   }
 
@@ -122,9 +123,13 @@ class RulesWorld implements World {
 
   #fits(id: string, { kind, claim }: StoredClaim, match: Match): boolean {
     if (match.ground === 'member') return match.items.includes(id);
-    const { versions } = this.#node.stateOf(this.#node.findItem(id)!, kind, claim.names[0]);
+    const state = this.#node.stateOf(this.#node.findItem(id)!, kind, claim.names[0]);
+    const losses = rules.agreedLosses(
+      this.#node.items.map(({ record }) => record),
+      MEMBERSHIP,
+    );
     return rules
-      .policiesWithHerContact(versions, match.lostAt)
+      .policiesWithHerContact(state, match.lostAt, losses)
       .some(({ body }: Unsigned) => body.contact === match.number);
   }
 

@@ -67,7 +67,7 @@ export function addClaimCommands(program: Command, session: Session): void {
       'Heirs enter the phrase that the owner gave them. No phrase is needed if the guardians alone can unlock the backup.',
       'A backup that is locked by a name needs no words. If someone else may have chosen its seeds, it is not renewed: move its funds to a new wallet.',
       'After a recovery, this device becomes the owner of each opened backup, the lost device loses its rights over it and every guardian gets new keys. Heirs do not become the owner.',
-      'The conditions are printed before they are signed again. On a terminal you confirm those for heirs. Overridden or recently changed ones are signed only once you choose.',
+      'The conditions are printed before they are signed again. On a terminal you confirm those for heirs. Those that a thief may have changed are signed only once you choose.',
       'Your wills are not opened. After their waiting period, claim status takes them over.',
     ].join('\n'),
     options: {

@@ -60,7 +60,7 @@ export interface RecoverInput {
   readonly afterwards?: 'rotate' | 'install' | 'nothing';
   /** The user confirms that she made this version. Without it, a void one that replaced another is only opened. */
   readonly isOwnVersion?: boolean;
-  /** The `id` that the user has picked from `ownership.conditions`. Void or recently changed conditions need it. */
+  /** The `id` that the user has picked from `ownership.conditions`. Conditions that a thief may have changed need it. */
   readonly conditions?: string | undefined;
   /** Called as soon as the secrets are decrypted, so that the caller can save them before the take-over starts. With a `doubt`, adopt no seed. */
   readonly onSecrets?: (secrets: readonly BackupSecret[], doubt?: SeedDoubt) => void | Promise<void>;

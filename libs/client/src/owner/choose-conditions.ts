@@ -32,7 +32,7 @@ import { readPlan, type OwnPolicy } from './read-policy.js';
 export interface OfferedConditions extends OwnPolicy {
   /** Pass it as `conditions` to `recover` or `chooseConditions`. */
   readonly id: string;
-  /** Whether an override covers them. Its date can be too early, so they may still be hers. */
+  /** Whether they date from after a reported theft or loss. That date can be too early, so they may still be hers. */
   readonly isVoid: boolean;
   /** Set if they were saved together with the version that this device has taken over. */
   readonly isOfVersion?: true;
@@ -49,7 +49,7 @@ export interface ConditionsChoice {
 
 /**
  * Lists the conditions among which the owner of a recovered backup or will must choose: those that an override covers, those
- * that changed since 30 days before her claim, and the ones before them. Each is reported by t guardians.
+ * that changed since her loss or since 30 days before her claim, and the ones before them. Each is reported by t guardians.
  *
  * @example
  * ```ts

@@ -42,7 +42,7 @@ export interface OpenedItem {
   /** Set if the take-over or renewal failed, so that the lost device may still have its rights. Restoring again retries it. */
   readonly takeOverError?: unknown;
   /**
-   * Void or recently changed conditions, none of which was signed again. Show them, and restore this `backup` again with the `id`
+   * Conditions that may be a thief's, none of which was signed again. Show them, and restore this `backup` again with the `id`
    * of hers as `conditions`. If it has several versions, restore hers with `isOwnVersion` first.
    */
   readonly conditions?: readonly OfferedConditions[];

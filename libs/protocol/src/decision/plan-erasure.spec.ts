@@ -51,6 +51,13 @@ it('keeps the names of former heirs until the version that was left to them is e
   expect(erasableIn(story.erase('a1'))).toEqual([1, 2, 3, 4]);
 });
 
+it('keeps her former numbers until the version that is locked by her name is erased', () => {
+  const paths = { recovery: {} };
+  const story = new Story().enrolByName('a').change('a', paths).change('a', paths).renew('a').wait(900);
+  expect(erasableIn(story)).toEqual([]);
+  expect(erasableIn(story.erase('a1'))).toEqual([1, 2, 3]);
+});
+
 it('erases a plan that has no path for heirs, or whose renewal was abandoned', () => {
   const story = enrolled({ recovery: {} }).stage('a', willFor('Ben')).change('a', { recovery: {} });
   expect(erasableIn(story.wait(120))).toEqual([1, 2]);

@@ -1,5 +1,6 @@
 /** Which plans may be erased (docs/protocol/owner.md). Times are milliseconds since 1970. */
 import { LIMITS } from '../limits.js';
+import { isLockedByName } from '../statements/wordless-paths.js';
 import { applicablePolicies } from './conditions/applicable-policies.js';
 import type { ItemState } from './owner/owner-state.js';
 import type { ItemRecord, PolicyAct } from './owner/records.js';
@@ -19,8 +20,7 @@ export function erasablePlans({ record, versions }: ItemState, now: number): str
   const retained = versions
     .flatMap((version) => [version.policies, ...version.keptPolicies, policiesUntilRenewal(record, version)])
     .map((policies) => applicablePolicies(policies, RETENTION, now));
-  const naming = policiesNamingHeirs(record, versions);
-  const needed = new Set([...retained.flat(), ...naming].map(({ id }) => id));
+  const needed = new Set([...retained.flat(), ...policiesNamingPeople(record, versions)].map(({ id }) => id));
   const oldestRetained = retained.flatMap((policies) => policies.slice(0, 1));
   return record.policies
     .filter(({ id, body }) => !needed.has(id) && oldestRetained.some((later) => later.body.number > body.number))
@@ -36,13 +36,14 @@ function policiesUntilRenewal(item: ItemRecord, { backupVersion, policies }: Ver
 
 /**
  * A change of heirs can prove to be a thief's at any time, for example once a death certificate arrives. Guardians then need
- * the names of the earlier heirs, so these stay as long as a version that was left to them (promise 7).
+ * the names of the earlier heirs, so these stay as long as a version that was left to them (promise 7). So do her former numbers
+ * with a version that is locked by her name: they match her to it and warn her, however late she reports her loss.
  */
-function policiesNamingHeirs(item: ItemRecord, versions: readonly VersionState[]): PolicyAct[] {
+function policiesNamingPeople(item: ItemRecord, versions: readonly VersionState[]): PolicyAct[] {
   const numberOf = (policyId: string | undefined) => item.policies.find(({ id }) => id === policyId)?.body.number ?? 0;
-  const enrolledWith = versions.map((version) => numberOf(enrolledPolicyId(item, version)));
-  return policiesInEffect(item).filter(
-    ({ body }) =>
-      enrolledWith.some((number) => body.number >= number) && (body.paths.inheritance?.executors.length ?? 0) > 0,
-  );
+  const enrolled = versions.map((version) => ({ version, number: numberOf(enrolledPolicyId(item, version)) }));
+  return policiesInEffect(item).filter(({ body }) => {
+    const namesHeirs = (body.paths.inheritance?.executors.length ?? 0) > 0;
+    return enrolled.some(({ version, number }) => body.number >= number && (namesHeirs || isLockedByName(version)));
+  });
 }

@@ -5,7 +5,8 @@
 import { LIMITS } from '../limits.js';
 import type { Membership } from '../membership/membership.js';
 import { samePaths } from '../statements/fields.js';
-import { addSeconds } from '../times.js';
+import { addSeconds, isReached } from '../times.js';
+import { isAfterRecordedLoss } from './by-name/recorded-losses.js';
 import { findCarriedPolicy } from './conditions/carried-policy.js';
 import { strictest } from './conditions/heirs-terms.js';
 import { termsForHeirs } from './heirs-version.js';
@@ -21,6 +22,8 @@ import { voidFrom } from './theft/overrides.js';
 export interface CandidatePolicy extends StandingPolicy {
   /** Whether an override covers it, in effect or not. */
   readonly isVoid: boolean;
+  /** Whether a former key signed it after the loss that guardians recorded in a match. */
+  readonly isAfterLoss: boolean;
   /** Set on a policy that her new key signed before the theft was known. It may be a copy of the thief's. */
   readonly isCarried?: boolean;
 }
@@ -32,23 +35,29 @@ type ComparedPolicy = CandidatePolicy & { readonly content: string };
 const NEWEST_KEPT = 8;
 
 /**
- * The last policy that stands, those that were replaced since 30 days before the claim opened, and all since the first
- * that an override covers (promise 1). Oldest first; empty once her new key has signed a policy, unless a covered one is still unanswered.
+ * The last policy that stands, those that were replaced since 30 days before the claim opened or since a recorded loss, and all since the
+ * first that an override covers (promise 1). Oldest first; empty once her new key has signed a policy, unless a covered one is still unanswered.
  *
  * @param item - as a recovery sees it
  * @param version - the one that she took over, or her renewal of it
+ * @param lostAt - the earliest loss in the claim's matches of any backup, because one phone also holds her other items
  */
-export function candidatePolicies(item: ItemState, version: VersionState, claimOpenedAt: number): CandidatePolicy[] {
+export function candidatePolicies(
+  item: ItemState,
+  version: VersionState,
+  claimOpenedAt: number,
+  lostAt: number | null = null,
+): CandidatePolicy[] {
   const { record } = item;
-  const all = markedPolicies(item, version);
+  const all = markedPolicies(item, version, lostAt);
   const openAt = all.findIndex(({ isVoid, act }, at) => {
     const isReplaced = all.slice(at).some((later) => !later.isVoid && later.act.by === act.by);
     return isVoid && !isReplaced && choicesAfter(record, act).length === 0;
   });
   if (openAt < 0 && all.some(({ act }) => act.by === record.ownerKey)) return [];
   const standing = (openAt < 0 ? all : all.slice(0, openAt)).filter(({ isVoid }) => !isVoid);
-  const isSettled = ({ receivedAt }: StandingPolicy): boolean =>
-    addSeconds(receivedAt, LIMITS.looserInheritanceSeconds) <= claimOpenedAt;
+  const isSettled = ({ receivedAt, isAfterLoss }: CandidatePolicy): boolean =>
+    !isAfterLoss && addSeconds(receivedAt, LIMITS.looserInheritanceSeconds) <= claimOpenedAt;
   const open = openAt < 0 ? [] : all.slice(openAt);
   const found = [
     ...standing.slice(Math.max(0, standing.findLastIndex(isSettled))),
@@ -62,6 +71,7 @@ export function candidatePolicies(item: ItemState, version: VersionState, claimO
 function markedPolicies(
   { record, versions }: ItemState,
   version: VersionState,
+  lostAt: number | null,
 ): (CandidatePolicy & { readonly act: PolicyAct })[] {
   const [oldest = version] = versions.toSorted((a, b) => a.backupVersion - b.backupVersion);
   const known = [...version.policies, ...version.disputedPolicies];
@@ -70,13 +80,16 @@ function markedPolicies(
     const policy = known.find((each) => each.id === id);
     if (policy === undefined) return [];
     const isVoided = voidFrom(record, by, notBefore) !== null && id !== enrolledPolicyId(record, oldest);
-    return [{ ...policy, act, isVoid: isVoided || isCovered(record, act) }];
+    const { receivedAt } = policy;
+    const isAfterLoss =
+      isAfterRecordedLoss(record, { by, receivedAt }) || (by !== record.ownerKey && isReached(lostAt, receivedAt));
+    return [{ ...policy, act, isAfterLoss, isVoid: isVoided || isCovered(record, act) }];
   });
   return marked.sort((a, b) => a.body.number - b.body.number);
 }
 
 /**
- * The owner must choose if the candidates differ, or if all are void. Equal ones are offered once, as standing if one is.
+ * The owner must choose if the candidates differ, or if all are void. Equal ones are offered once, as standing and from before a loss if one is.
  * Only a policy with the version's paths can be signed for it.
  *
  * @returns null if her device may sign the standing policy again unasked
@@ -87,7 +100,10 @@ export function findPolicyChoice<P extends ComparedPolicy>(
 ): { readonly reason: 'void' | 'changed'; readonly offered: readonly P[] } | null {
   const distinct = candidates.filter((policy) => {
     const equal = candidates.filter(({ content, isCarried }) => content === policy.content && isCarried !== true);
-    return policy === (equal.findLast(({ isVoid }) => !isVoid) ?? equal.at(-1) ?? policy);
+    const standing = equal.filter(({ isVoid }) => !isVoid);
+    return (
+      policy === (standing.findLast(({ isAfterLoss }) => !isAfterLoss) ?? standing.at(-1) ?? equal.at(-1) ?? policy)
+    );
   });
   const offered = distinct.filter(({ body }) => samePaths(body.paths, paths));
   // Conditions for a path that a lost renewal had removed must not come back.

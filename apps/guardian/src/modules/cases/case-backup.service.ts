@@ -1,6 +1,13 @@
 import { Injectable } from '@nestjs/common';
 import { caseBackupStatus, type CaseBackup, type CaseView } from '@wardkeep/operator';
-import { findCarriedPolicy, guessesLeft, hasRestartedWait, type OverrideScope } from '@wardkeep/protocol/internal';
+import {
+  agreedLosses,
+  findCarriedPolicy,
+  guessesLeft,
+  hasRestartedWait,
+  policiesAtLoss,
+  type OverrideScope,
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';
 import { PlanService } from '../backups/policies/plan.service.js';
@@ -127,7 +134,8 @@ export class CaseBackupService {
     const { membership, backups, tally } = snapshot;
     const self = this.federation.findSelf(membership.current)?.index;
     const versions = backups.filter((each) => each.backupId === backupId);
-    const ways = (await this.grounds.listContacts(versions, null)).map(waysToReach);
+    const losses = agreedLosses([...new Set(backups.map((each) => each.record))], membership);
+    const ways = (await this.grounds.listContacts({ record, versions }, null, losses)).map(waysToReach);
     const hasRejected = [...tally.rejecters].some((index) => index === self);
     const isOpen = self !== undefined && !hasRejected && !hasEnded(snapshot, this.clock.now());
     const guardians = membership.chain.flatMap(({ config }) => config.guardians);
@@ -169,12 +177,14 @@ export class CaseBackupService {
    * own contact, and must not learn of the claim or influence it before a guardian has met the claimant.
    */
   private async contactOf(backup: BackupSnapshot, snapshot: ClaimSnapshot): Promise<string | null> {
-    const { row, policies } = backup;
+    const { row, record, policies } = backup;
     const self = this.federation.findSelf(snapshot.membership.current)?.index;
     if (snapshot.tally.approvals.size === 0 || isContactAGround(snapshot, backup, self)) return null;
     const policy = findCarriedPolicy(policies, findHeader(row)?.paths ?? {});
-    const plan = policy === null ? null : await this.plans.find(policy.id);
-    const contact = plan === null ? '' : contactOf(plan.owner);
-    return contact === '' ? null : contact;
+    // The newest may be a thief's, so hers comes first.
+    const shown = [...policiesAtLoss(record, policies, snapshot.claim.opened_at), ...(policy === null ? [] : [policy])];
+    const plans = await Promise.all(shown.map(({ id }) => this.plans.find(id)));
+    const contacts = plans.map((plan) => (plan === null ? '' : contactOf(plan.owner))).filter((each) => each !== '');
+    return contacts.length === 0 ? null : [...new Set(contacts)].join(' · ');
   }
 }

@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import {
   areHeirsBlocked,
   candidatePolicies,
+  earliest,
   EMPTY_PLAN,
   enrolledPolicyId,
   findPolicyChoice,
@@ -74,7 +75,7 @@ export class RecoveredItemsService {
     // A guardian that joined later may not have the claim.
     const openedAt = (await this.claims.find(this.db, takeOver.claimId))?.opened_at ?? takeOver.notBefore;
     const candidates = [];
-    for (const policy of candidatePolicies(item, version, openedAt))
+    for (const policy of candidatePolicies(item, version, openedAt, await this.#findLoss(takeOver.claimId)))
       candidates.push({ ...policy, content: await this.#contentOf(policy) });
     const choice = findPolicyChoice(candidates, version);
     const summary = {
@@ -91,6 +92,12 @@ export class RecoveredItemsService {
     };
     if (choice === null || kemKey === null) return summary;
     return { ...summary, policies: await this.#offer(choice.offered, enrolledPolicyId(item.record, version), kemKey) };
+  }
+
+  async #findLoss(claimId: string): Promise<number | null> {
+    const matches = await this.statements.list(this.db, { claim_id: claimId }, 'backup-match');
+    const bodies = matches.map(({ text }) => findBody(text));
+    return earliest(...bodies.map((body) => (body?.type === 'backup-match' ? body.lostAt : null)));
   }
 
   /** The version that was taken over last has her name. A thief's newer one, or her own older one, may have another. */
@@ -113,10 +120,10 @@ export class RecoveredItemsService {
 
   async #offer(offered: readonly CandidatePolicy[], enrolledId: string | undefined, kemKey: string) {
     const policies: NonNullable<RecoveredItem['policies']> = [];
-    for (const { id, isVoid, receivedAt: acceptedAt } of offered) {
+    for (const { id, isVoid, isAfterLoss, receivedAt: acceptedAt } of offered) {
       const sealedKey = await this.planKeys.sealFor(id, kemKey);
       for (const { text: policy } of await this.statements.list(this.db, { id: [id] }))
-        policies.push({ policy, acceptedAt, isVoid, isOfVersion: id === enrolledId, sealedKey });
+        policies.push({ policy, acceptedAt, isVoid: isVoid || isAfterLoss, isOfVersion: id === enrolledId, sealedKey });
     }
     return policies;
   }

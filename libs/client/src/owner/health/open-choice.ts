@@ -6,7 +6,7 @@ import type { Standing } from './standing.js';
 
 type Report = Pick<CheckUpResponse, 'recovered'>;
 
-/** `void`: an override covers one of the policies. `changed`: they only changed shortly before the recovery. */
+/** `void`: an override covers one of the policies. `changed`: they only changed after her loss, or shortly before the recovery. */
 export type OpenChoice = 'void' | 'changed' | null;
 
 interface BackupReport {

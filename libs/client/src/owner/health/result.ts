@@ -48,7 +48,7 @@ export interface BackupHealth {
   readonly isRecoveryForgotten?: true;
   /** Set if a restore made the guardians forget this device's deletion, or its last change of conditions. Repeat it. */
   readonly hasForgottenChange?: true;
-  /** Set if it was recovered with void or recently changed conditions. Show `fetchConditions`, and let the user choose. */
+  /** Set if it was recovered with conditions that a thief may have changed. Show `fetchConditions`, and let the user choose. */
   readonly hasConditionsToChoose?: true;
   /** Set if what the former owner key did can keep her heirs from it until she renews it. */
   readonly areHeirsBlocked?: true;

@@ -113,8 +113,9 @@ describe('an unattended update', () => {
 
 describe('grounds', () => {
   it('compare her former numbers, but none from after the loss', () => {
-    const { versions } = itemOf(enrolled().wait(1).renew('a').wait(1).change('a', { recovery: {} }));
-    const numbers = (lostAt: number | null) => policiesWithHerContact(versions, lostAt).map(({ body }) => body.number);
+    const item = itemOf(enrolled().wait(1).renew('a').wait(1).change('a', { recovery: {} }));
+    const numbers = (lostAt: number | null) =>
+      policiesWithHerContact(item, lostAt, new Map()).map(({ body }) => body.number);
     expect([numbers(null), numbers(START + 2 * DAY), numbers(START - DAY)]).toEqual([[1, 2, 3], [1, 2], [1]]);
   });
 

@@ -1,23 +1,57 @@
 /** What a node compares with the claimant's word before it signs a match. Times are milliseconds since 1970. */
+import type { Membership } from '../../membership/membership.js';
 import { isLockedByName } from '../../statements/wordless-paths.js';
 import { earliest, isReached } from '../../times.js';
 import { trustedPolicies } from '../conditions/applicable-policies.js';
 import type { ItemRecord } from '../owner/records.js';
 import type { StandingPolicy } from '../owner/standing-policies.js';
 import type { VersionState } from '../owner/versions.js';
+import { findAgreedLoss } from './recorded-losses.js';
 
 /** Numbers or addresses that may be stated wrongly to one guardian under one claim. */
 export const WRONG_CONTACTS_PER_CLAIM = 5;
 
 /**
- * The policies whose number and address are the owner's. Former ones count, since a thief would replace hers first. Those from
- * after her loss or under a report do not, or he could enter a number that his accomplice then states.
+ * By owner key: the loss that t guardians recorded under a claim that then took a backup from it. Fewer could strike her real number
+ * out with an early date. An item speaks only for keys that signed for it, because a take-over can install anybody's.
  */
-export function policiesWithHerContact(versions: readonly Pick<VersionState, 'policies'>[], lostAt: number | null) {
+export function agreedLosses(items: readonly ItemRecord[], { size }: Membership): ReadonlyMap<string, number> {
+  const losses = new Map<string, number>();
+  for (const item of items)
+    for (const key of new Set(item.policies.map(({ by }) => by))) {
+      const lostAt = earliest(losses.get(key), findAgreedLoss(item, key, size));
+      if (lostAt !== null) losses.set(key, lostAt);
+    }
+  return losses;
+}
+
+/**
+ * The policies whose number and address are the owner's. Former ones count, since a thief would replace hers first. Those from
+ * after her loss or under a report do not, or he could enter a number that his accomplice then states. Nor do those of a former key
+ * once she has chosen among them: her choice repeats the number that is hers. No earlier claim strikes out the one that she enrolled.
+ *
+ * @param lostAt - by the present claimant's word
+ * @param losses - from `agreedLosses`, for all items under her name
+ */
+export function policiesWithHerContact(
+  { record, versions }: { readonly record: ItemRecord; readonly versions: readonly Pick<VersionState, 'policies'>[] },
+  lostAt: number | null,
+  losses: ReadonlyMap<string, number>,
+): readonly StandingPolicy[] {
   const all = new Map(versions.flatMap(({ policies }) => policies.map((policy) => [policy.id, policy] as const)));
-  const marked = (policy: StandingPolicy): StandingPolicy =>
-    lostAt !== null && policy.receivedAt >= lostAt ? { ...policy, isSuspect: true } : policy;
-  return trustedPolicies([...all.values()].map(marked));
+  const signers = new Map(record.policies.map(({ id, by }) => [id, by]));
+  const enrolledId = record.commits.find(({ backupVersion }) => backupVersion === 1)?.policyId;
+  const isLate = ({ id, receivedAt }: StandingPolicy): boolean =>
+    isReached(earliest(lostAt, id === enrolledId ? null : losses.get(signers.get(id) ?? '')), receivedAt);
+  const choices = [...all.values()].filter(
+    (each) => each.body.isChoice === true && each.isSuspect !== true && !isLate(each),
+  );
+  const isAnswered = ({ id, receivedAt }: StandingPolicy): boolean =>
+    id !== enrolledId &&
+    choices.some((choice) => signers.get(choice.id) !== signers.get(id) && choice.receivedAt >= receivedAt);
+  return trustedPolicies(
+    [...all.values()].map((policy) => (isLate(policy) || isAnswered(policy) ? { ...policy, isSuspect: true } : policy)),
+  );
 }
 
 /**

@@ -3,6 +3,7 @@ import { systemRng } from '@wardkeep/crypto/internal';
 import { type BackupMatchRequest, overrideRequest, voteRequest } from '@wardkeep/operator';
 import {
   buildOwnerKey,
+  buildPolicy,
   type BuiltClaim,
   EMPTY_PLAN,
   kitIdOf,
@@ -23,6 +24,8 @@ import { describeOnBothEngines } from '../../../testing/databases.js';
 import { APPROVE, DAY, HEIR } from '../../../testing/heirs.fixture.js';
 import { BELOW_FLOOR, reportVersion } from '../../../testing/versions.fixture.js';
 import { NameConfirmationService } from '../../inheritance/name-confirmation.service.js';
+import { OwnerCallsService } from '../../notifications/calls/owner-calls.service.js';
+import { PlanErasureService } from '../retention/plan-erasure.service.js';
 import { idOf, type OwnerNode, RENEWAL, startOwnerNode } from '../status/owner-node.fixture.js';
 import { BackupMatchService } from './backup-match.service.js';
 import { OverrideService } from './override.service.js';
@@ -198,6 +201,41 @@ describeOnBothEngines('a backup that is locked by a name', (databases) => {
     };
     expect([await override(lostAt - 1), await override(lostAt)]).toEqual(['SINCE_INVALID', 'ok']);
     expect(await tasksOf(built)).not.toContain('restore-earlier');
+  });
+
+  it("warns her, lets her choose, and strikes a thief's number out, however long ago he set it", async () => {
+    const thiefs = '+254722000111';
+    const [before, hers] = [NUMBER, '+254733000222'];
+    async function setNumber(number: number, contact: string) {
+      node.clock.time += DAY;
+      const owner = { ...EMPTY_PLAN.owner, contact, mail: `${contact.slice(1)}@example.org` };
+      const policy = { number, paths: sealed.policy.body.paths, plan: { ...EMPTY_PLAN, owner } };
+      const signer = { membership: node.federation.membership, ownerKey: keyOf('grace'), issuedAt: node.clock.now() };
+      const signed = await buildPolicy({ ...signer, backupId: idOf(sealed), lock: 'name', policy }, systemRng);
+      await node.statements.accept({ text: signed.policy.text, parcels: [...signed.parcels] }, 'client');
+    }
+    await setNumber(2, hers);
+    const lostAt = (node.clock.time += DAY);
+    await setNumber(3, thiefs);
+    node.clock.time += 200 * DAY;
+    await node.get(PlanErasureService).sweep(node.clock.now());
+    await mail.start();
+    await mail.read();
+
+    const built = await node.openClaim();
+    expect(await voteWith(built, stating(hers), lostAt)).toBe('ok');
+    const calls = (await node.get(OwnerCallsService).list()).filter(({ claimId }) => claimId === built.claim.id);
+    expect(calls.flatMap(({ messages }) => messages.map(({ number }) => number))).toEqual([thiefs, hers]);
+    expect(await mail.read()).toContainEqual(expect.stringMatching(/^254733000222@.*trying to recover/));
+    expect((await inCase(built))?.contact).toMatch(/^\+254733000222 /);
+    await othersMatch(built, 'kit', { lostAt });
+    node.clock.time += DELAY;
+    expect([await ada.release(built, sealed), await takeOver(built, sealed, true)]).toEqual(['ok', 'ok']);
+    expect((await node.checkUpOf('new')).recovered).toMatchObject([{ backupId: idOf(sealed), choice: 'changed' }]);
+
+    const later = await node.openClaim();
+    expect(await voteWith(later, stating(thiefs), node.clock.now())).toBe('GROUND_MISMATCH');
+    expect([await voteWith(later, stating(hers)), await voteWith(later, stating(before))]).toEqual(['ok', 'ok']);
   });
 
   it('records a former name only on a ground that fits', async () => {

@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { BackupMatchRequest } from '@wardkeep/operator';
 import {
+  agreedLosses,
   type ItemState,
   kitIdOf,
   type MatchGround,
@@ -15,6 +16,7 @@ import { findPhoneNumbers, isSameNumber } from '@wardkeep/protocol/internal/phon
 import { Database, together } from '../../../platform/database/index.js';
 import { fromInput } from '../../../platform/problem/index.js';
 import { PlanService } from '../../backups/policies/plan.service.js';
+import { FederationService } from '../../membership/federation.service.js';
 import { ClaimNameRepository } from '../claim-name.repository.js';
 import { ClaimRepository, type ClaimRow } from '../claim.repository.js';
 import { IdentityCheckWorker } from '../identity/identity-check.worker.js';
@@ -37,6 +39,7 @@ export class GroundsService {
     private readonly db: Database,
     private readonly claimStatus: ClaimStatusService,
     private readonly claims: ClaimRepository,
+    private readonly federation: FederationService,
     private readonly identities: IdentityCheckWorker,
     private readonly names: ClaimNameRepository,
     private readonly owners: OwnerRecordService,
@@ -92,20 +95,19 @@ export class GroundsService {
   }
 
   async #withContact(items: readonly ItemState[], stated: string, lostAt: number | null): Promise<ItemState[]> {
+    const records = items.map(({ record }) => record);
+    const losses = agreedLosses(records, await this.federation.current());
     const found: ItemState[] = [];
     for (const item of items) {
       if (found.length === MAX_PER_CONTACT) break;
-      if ((await this.listContacts(item.versions, lostAt)).some((owner) => hasContact(owner, stated))) found.push(item);
+      if ((await this.listContacts(item, lostAt, losses)).some((owner) => hasContact(owner, stated))) found.push(item);
     }
     return found;
   }
 
   /** The ways to reach an item's owner that she has enrolled at any time, as far as this node can still read them. */
-  async listContacts(
-    versions: Parameters<typeof policiesWithHerContact>[0],
-    lostAt: number | null,
-  ): Promise<Plan['owner'][]> {
-    const plans = await Promise.all(policiesWithHerContact(versions, lostAt).map(({ id }) => this.plans.find(id)));
+  async listContacts(...args: Parameters<typeof policiesWithHerContact>): Promise<Plan['owner'][]> {
+    const plans = await Promise.all(policiesWithHerContact(...args).map(({ id }) => this.plans.find(id)));
     return plans.flatMap((plan) => plan?.owner ?? []);
   }
 }

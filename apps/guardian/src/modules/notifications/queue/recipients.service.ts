@@ -8,6 +8,7 @@ import {
   replacesFrom,
   findOwnerMail,
   notifyingPolicies,
+  policiesAtLoss,
   policiesForHeirs,
   trustedPolicies,
   type Plan,
@@ -100,8 +101,8 @@ export class RecipientsService {
   }
 
   /**
-   * Lists these backups' plans, each backup's newest first: recently replaced ones included, and void ones not. Closed
-   * versions stay for years, so after 30 days a replaced one names nobody, and a deleted one only its owner.
+   * Lists these backups' plans, each backup's newest first: recently replaced ones and that of a recorded loss included, and void ones
+   * not. Closed versions stay for years, so after 30 days a replaced one names nobody, and a deleted one only its owner.
    */
   async listPlans(asked: Asked, rows: readonly BackupRow[], derived: readonly PlannedVersion[] = []) {
     const missing = rows.filter((row) => derived.every(({ manifestId }) => manifestId !== row.manifest_id));
@@ -122,7 +123,10 @@ export class RecipientsService {
       );
       const applying = policiesForHeirs(known, asked.opened_at);
       const current = isInForce ? [applying.at(-1)?.id, trustedPolicies(applying).at(-1)?.id] : [];
-      return applying.toReversed().map(({ id, isForOwnerOnly }) => ({
+      const atLoss = policiesAtLoss(record, known, asked.opened_at)
+        .filter((policy) => !applying.includes(policy))
+        .map((policy) => ({ ...policy, isForOwnerOnly: true }));
+      return [...atLoss, ...applying].toReversed().map(({ id, isForOwnerOnly }) => ({
         policyId: id,
         backupId: row.backup_id,
         isCurrent: current.includes(id),
