@@ -211,6 +211,28 @@ describe('one member', () => {
     expect(parsePaperCode(links.get('Ruth Wafula')!).phone).toBe('+254712000444');
   });
 
+  it('is not invited again with another number, unless the guardian says that it is another person', async () => {
+    const before = (await listed()).length;
+    await steps.pasteMembers(page, 'Ben Otieno,5 June 1970,+254 712 000 555');
+    await sees('1 is already a member.');
+    await reviewer.look(page, 'members-other-number');
+    await page.getByLabel('is not the member with +254 712 000333').check();
+    await press('Invite 1 person');
+    await sees('1 slip is ready.');
+    await steps.openMembers(page);
+    await steps.followLink(page, 'Invite one person');
+    await page.getByLabel('Surname').fill('Otieno');
+    await page.getByLabel('Given names').fill('Ben');
+    await page.getByLabel('Date of birth').fill('1970-06-05');
+    await page.getByLabel('Phone number (optional)').fill('+254 712 000 666');
+    await press('Make the slip');
+    await sees('Nobody was added.');
+    await reviewer.look(page, 'members-namesake');
+    await press('This is another person');
+    await sees('1 slip is ready.');
+    expect(await listed()).toHaveLength(before + 2);
+  });
+
   it('gets the same slip again, and another if it is lost', async () => {
     await openMember('Ruth Wafula');
     await press('Show the slip');
@@ -256,7 +278,7 @@ describe('a list of 1,000', () => {
     await page.reload();
     await press('Invite 700 people');
     await sees('1–40 of 1000');
-    expect(await steps.readMembers(page)).toHaveLength(1006);
+    expect(await steps.readMembers(page)).toHaveLength(1008);
   });
 
   it('can be searched', async () => {

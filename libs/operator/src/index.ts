@@ -45,6 +45,7 @@ export * from './cases/case-progress.js';
 export * from './cases/case-task.js';
 export * from './cases/key-facts.js';
 export * from './cases/key-questions.js';
+export * from './cases/listed-members.js';
 export * from './cases/named-heirs.js';
 export * from './cases/naming.js';
 export { taskKindOf } from './cases/objections.js';

@@ -130,9 +130,9 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
     'A new claim can take a minute to reach every guardian. An older one was removed, or forgotten in a restore: its claimant needs a new one (wardkeep claim open).',
   NOT_CLAIMED: 'Open a claim first: wardkeep claim open INVITE',
   INVITE_EXPIRED: 'Ask a guardian for a new invite. This one can still open a claim: wardkeep claim open',
-  INVITE_USED_UP: 'Ask a guardian for a new invite. This one can still open a claim: wardkeep claim open',
+  INVITE_USED_UP: 'Ask a guardian for a new slip or invite. This one can still open a claim: wardkeep claim open',
   INVITE_OTHER_NAME: 'Use the name on your slip, or ask a guardian for a slip with this name, then: wardkeep join SLIP',
-  INVITE_REVOKED: 'Ask a guardian for a new invite. This one can still open a claim: wardkeep claim open',
+  INVITE_REVOKED: 'Ask a guardian for a new slip or invite. This one can still open a claim: wardkeep claim open',
   INVITE_UNKNOWN: 'The guardians may have lost this invite in a restore. Ask for a new one, then: wardkeep join INVITE',
   BACKUP_DELETED: 'If you did not delete it, call your guardians today. To keep the backup: wardkeep renew',
   OWNER_KEY_REPLACED:

@@ -28,11 +28,17 @@ const typedMember = z.strictObject({
 });
 export type TypedMember = z.infer<typeof typedMember>;
 
+const newMember = typedMember.extend({
+  /** Says that she is another person than the members who have her name and date of birth. It needs a `phone` that none of them has. */
+  isNamesake: z.boolean().optional(),
+});
+export type NewMember = z.infer<typeof newMember>;
+
 /** POST /admin/v1/member-list. It makes no slip, so it is quick, and it can be repeated. */
-export const newMembers = z.strictObject({ members: z.array(typedMember).min(1).max(MEMBER_LIST.rowsPerRequest) });
+export const newMembers = z.strictObject({ members: z.array(newMember).min(1).max(MEMBER_LIST.rowsPerRequest) });
 export type NewMembers = z.infer<typeof newMembers>;
 
-/** PUT /admin/v1/member-list/:memberId: all that is known of the member. A missing `phone` removes her number. */
+/** PUT /admin/v1/member-list/:memberId: all that is known of the member. A missing `phone` removes her number. Her open slip is revoked if she loses her name or her number. */
 export const memberChange = typedMember;
 
 const person = z.object({
@@ -56,8 +62,12 @@ export const memberView = z.object({
   hasHeir: z.boolean(),
   /** Whether such a backup has a phone number, or an email address while this guardian sends mail. */
   canBeWarned: z.boolean(),
+  /** Set if such a backup has a number or an address, but not the number on this list. Someone else may have used her slip. */
+  hasOtherContact: z.literal(true).optional(),
   /** Set while her backups are only under a name that she had before. She then has to present her new slip. */
   formerIdentity: person.optional(),
+  /** What she was listed as before a correction or a change of name. A new row with one of these is taken for her. */
+  earlierIdentities: z.array(person).optional(),
 });
 export type MemberView = ReadonlyView<z.infer<typeof memberView>>;
 
@@ -66,8 +76,13 @@ export const memberListResponse = z.object({ members: z.array(memberView) });
 export type MemberListResponse = ReadonlyView<z.infer<typeof memberListResponse>>;
 
 const addedRow = z.discriminatedUnion('outcome', [
-  /** `known`: the list already had her, and takes her number if it had none. A namesake with another number is added. */
-  z.object({ outcome: z.enum(['added', 'known']), memberId: idText }),
+  /** `known`: the list has or had her name and date of birth, and takes her number if it had none. */
+  z.object({
+    outcome: z.enum(['added', 'known']),
+    memberId: idText,
+    /** Set if the list keeps another number for her. If the row is another person, send it again with `isNamesake`. */
+    hasOtherNumber: z.literal(true).optional(),
+  }),
   /** `code` is an error code, such as `IDENTITY_DATE_INVALID`, `PHONE_INVALID` or `MEMBER_LIST_FULL`. */
   z.object({ outcome: z.literal('refused'), code: z.string(), detail: z.string() }),
 ]);
@@ -79,7 +94,7 @@ export type AddedMembers = ReadonlyView<z.infer<typeof addedMembers>>;
 
 /** POST /admin/v1/member-list/:memberId/slip. A new slip takes the node up to a second, so ask for one at a time. */
 export const slipRequest = z.strictObject({
-  /** Revokes her open slip, which someone else may have found, and makes another. Otherwise her open slip is returned again. */
+  /** Revokes her slips, which someone else may have found, and makes another. Backups made with them no longer count as hers. Otherwise her open slip is returned again. */
   isLost: z.boolean().default(false),
 });
 export type SlipRequest = z.infer<typeof slipRequest>;

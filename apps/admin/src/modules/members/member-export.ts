@@ -5,6 +5,7 @@ import Papa from 'papaparse';
 
 /** What the table says of a member besides who she is. */
 export const STANDINGS = ['isProtected', 'hasHeir', 'canBeWarned'] as const;
+type Standing = (typeof STANDINGS)[number];
 const COLUMNS = ['givenNames', 'surname', 'birth', 'phone', 'slip', ...STANDINGS];
 
 /** Without it, Excel reads UTF-8 in the computer's own code page. */
@@ -15,6 +16,16 @@ const FORMULA = /^[=+@\t\r-]/;
 
 /** The key of the text that says what became of a member's slip. */
 export const slipKey = ({ slip }: MemberView): string => `memberList.slipStatus.${slip?.status ?? 'none'}`;
+
+/** A warning that goes to another contact than the one on the list may not reach her. */
+export const hasStanding = (member: MemberView, standing: Standing): boolean =>
+  member[standing] && !(standing === 'canBeWarned' && member.hasOtherContact === true);
+
+/** The key of the text that says whether a member has a standing. */
+export function standingKey(member: MemberView, standing: Standing): string {
+  if (hasStanding(member, standing)) return 'memberList.yes';
+  return member[standing] ? 'memberList.otherContact' : 'memberList.no';
+}
 
 /**
  * A cell that begins like a formula gets an apostrophe, which keeps it text. So does every phone number, by its plus.
@@ -29,7 +40,7 @@ export function encodeMemberExport(members: readonly MemberView[], t: (key: stri
     member.identity.dateOfBirth,
     member.phone === null ? '' : formatPhoneNumber(member.phone),
     t(slipKey(member)),
-    ...STANDINGS.map((standing) => t(member[standing] ? 'memberList.yes' : 'memberList.no')),
+    ...STANDINGS.map((standing) => t(standingKey(member, standing))),
   ]);
   const fields = COLUMNS.map((column) => t(`memberList.columns.${column}`));
   const delimiter = (0.5).toLocaleString(locale).includes(',') ? ';' : ',';

@@ -12,7 +12,7 @@ import { Fact } from '../../shell/facts.js';
 import { Loading } from '../../shell/loading.js';
 import { PrintButton } from '../../shell/print-button.js';
 import { BackToMembers } from './back-link.js';
-import { slipKey, STANDINGS } from './member-export.js';
+import { slipKey, standingKey, STANDINGS } from './member-export.js';
 import { nameOf } from './member-facts.js';
 import { PersonForm } from './person-form.js';
 import { Slips } from './slips/slips.js';
@@ -31,6 +31,7 @@ function SlipSection({ member }: MemberProps): React.JSX.Element {
   const isOpen = member.slip?.status === 'open';
   return (
     <SectionCard title={t('memberList.columns.slip')} aside={slip.data === undefined ? null : <PrintButton />}>
+      {member.slip?.status === 'used' && !member.isProtected ? <Text>{t('memberList.member.usedText')}</Text> : null}
       {slip.data === undefined ? (
         <div>
           <Button loading={slip.isPending} onClick={() => ask(false)}>
@@ -41,10 +42,10 @@ function SlipSection({ member }: MemberProps): React.JSX.Element {
         <Slips slips={[{ member, slip: slip.data }]} />
       )}
       <ErrorNotice error={slip.error} />
-      {isOpen ? (
+      {isOpen || member.isProtected ? (
         <ConfirmButton
           label={t('memberList.member.lost')}
-          question={t('memberList.member.lostAsk')}
+          question={t(member.isProtected ? 'memberList.member.lostUsedAsk' : 'memberList.member.lostAsk')}
           yes={t('memberList.member.lostYes')}
           loading={slip.isPending}
           onYes={() => ask(true)}
@@ -115,11 +116,7 @@ function MemberFacts({ member }: MemberProps): React.JSX.Element {
       <Fact label={t('memberList.member.added')} value={format.date(member.addedAt)} />
       <Fact label={t('memberList.columns.slip')} value={t(slipKey(member))} />
       {STANDINGS.map((standing) => (
-        <Fact
-          key={standing}
-          label={t(`memberList.columns.${standing}`)}
-          value={t(member[standing] ? 'memberList.yes' : 'memberList.no')}
-        />
+        <Fact key={standing} label={t(`memberList.columns.${standing}`)} value={t(standingKey(member, standing))} />
       ))}
     </dl>
   );
@@ -155,6 +152,11 @@ export default function MemberPage(): React.JSX.Element {
           <Text size="sm">
             {t('memberList.member.formerText', { former: readableIdentity({ identity: member.formerIdentity }) })}
           </Text>
+        </Alert>
+      )}
+      {member.hasOtherContact === undefined ? null : (
+        <Alert color="orange" icon={<Icon name="warning" />} title={t('memberList.otherContact')}>
+          <Text size="sm">{t('memberList.member.otherContactText')}</Text>
         </Alert>
       )}
       <MemberFacts member={member} />

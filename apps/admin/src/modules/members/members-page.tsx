@@ -6,7 +6,7 @@ import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { useAdminQuery, useMe } from '../../api/queries.js';
 import { Loading } from '../../shell/loading.js';
-import { encodeMemberExport, STANDINGS } from './member-export.js';
+import { encodeMemberExport, hasStanding, STANDINGS } from './member-export.js';
 import { fitsSearch, nameOf, needsSlip } from './member-facts.js';
 import { MembersTable } from './members-table.js';
 import { Paged } from './pager.js';
@@ -26,9 +26,13 @@ function MemberSection(props: {
     const collator = new Intl.Collator(i18n.language);
     return props.members.toSorted((a, b) => collator.compare(nameOf(a.identity), nameOf(b.identity)));
   }, [props.members, i18n.language]);
-  const shown = members.filter((member) => (lacking === undefined || !member[lacking]) && fitsSearch(member, search));
+  const shown = members.filter(
+    (member) => (lacking === undefined || !hasStanding(member, lacking)) && fitsSearch(member, search),
+  );
   const memberIds = shown.filter(needsSlip).map(({ memberId }) => memberId);
-  const counts = Object.fromEntries(STANDINGS.map((each) => [each, members.filter((member) => member[each]).length]));
+  const counts = Object.fromEntries(
+    STANDINGS.map((each) => [each, members.filter((member) => hasStanding(member, each)).length]),
+  );
   const download = (): void =>
     saving.download({
       name: 'members.csv',

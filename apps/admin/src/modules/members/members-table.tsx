@@ -4,7 +4,7 @@ import { formatPhoneNumber } from '@wardkeep/protocol/internal/phone-number';
 import { readableBirthDate } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
-import { slipKey, STANDINGS } from './member-export.js';
+import { hasStanding, slipKey, standingKey, STANDINGS } from './member-export.js';
 import { nameOf } from './member-facts.js';
 import './members.css';
 
@@ -30,9 +30,13 @@ function MemberRow({ member }: { readonly member: MemberView }): React.JSX.Eleme
       <td data-label={t('memberList.columns.slip')}>{t(slipKey(member))}</td>
       {STANDINGS.map((standing) => (
         <td key={standing} data-label={t(`memberList.columns.${standing}`)} data-short>
-          <Badge color={member[standing] ? 'green' : 'gray'}>
-            {t(member[standing] ? 'memberList.yes' : 'memberList.no')}
-          </Badge>
+          {member[standing] === hasStanding(member, standing) ? (
+            <Badge color={member[standing] ? 'green' : 'gray'}>{t(standingKey(member, standing))}</Badge>
+          ) : (
+            <Text size="sm" fw={650}>
+              {t(standingKey(member, standing))}
+            </Text>
+          )}
         </td>
       ))}
     </tr>

@@ -1,7 +1,7 @@
 // @tier ci
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { decodeBase64url, encodeBase64url } from '@wardkeep/crypto/internal';
-import { MEMBER_LIST, type TypedMember } from '@wardkeep/operator';
+import { MEMBER_LIST, type NewMember, type TypedMember } from '@wardkeep/operator';
 import {
   type BackupToSeal,
   EMPTY_PLAN,
@@ -35,6 +35,7 @@ import {
 } from '../backups/enrolment/enrolment.fixture.js';
 import { StagingService } from '../backups/enrolment/staging.service.js';
 import { AppHomeService } from '../federation/app-home/app-home.service.js';
+import { InvitesRepository } from '../federation/invites/invites.repository.js';
 import { VersionFloorService, floorProblem } from '../peers/version-floor.service.js';
 import { StatementService } from '../statements/statement.service.js';
 import { MemberListModule } from './member-list.module.js';
@@ -71,7 +72,7 @@ describeOnBothEngines('when a guardian lists her members', (databases) => {
   });
   afterEach(() => node.stop());
 
-  async function add(person: TypedMember): Promise<string> {
+  async function add(person: NewMember): Promise<string> {
     const [row] = await members.add(OPERATOR, [person]);
     if (row === undefined || row.outcome === 'refused') throw new Error(JSON.stringify(row));
     return row.memberId;
@@ -131,16 +132,33 @@ describeOnBothEngines('when a guardian lists her members', (databases) => {
     ]);
   });
 
-  it('gives a member her first number, and keeps a namesake with another number apart', async () => {
+  it('gives a member her first number, and keeps apart a namesake whom the guardian has confirmed', async () => {
     const grace = await add(GRACE);
     expect(await add({ ...GRACE, phone: NUMBER })).toBe(grace);
-    const namesake = await add({ ...GRACE, phone: OTHER_NUMBER });
+    const namesake = await add({ ...GRACE, phone: OTHER_NUMBER, isNamesake: true });
+    expect(await add({ ...GRACE, phone: OTHER_NUMBER, isNamesake: true })).toBe(namesake);
     expect(await add({ ...GRACE, phone: OTHER_NUMBER })).toBe(namesake);
     await enrol('grace', GRACE, await tokenOf(grace));
     expect(await members.list()).toMatchObject([
       { phone: NUMBER, isProtected: true },
       { phone: OTHER_NUMBER, isProtected: false },
     ]);
+  });
+
+  it('adds nobody again after a corrected number or name, unless one list has both', async () => {
+    const [hers, mistyped] = [NUMBER, OTHER_NUMBER].map((phone) => ({ ...GRACE, phone })) as [NewMember, NewMember];
+    const grace = await add(mistyped);
+    expect(await members.add(OPERATOR, [hers])).toEqual([{ outcome: 'known', memberId: grace, hasOtherNumber: true }]);
+    await members.change(OPERATOR, grace, hers);
+    expect(await add(mistyped)).toBe(grace);
+    await members.change(OPERATOR, grace, { ...MARRIED, phone: NUMBER });
+    await slipOf(grace);
+    for (const row of [hers, mistyped, GRACE]) expect(await add(row)).toBe(grace);
+    expect(await members.list()).toMatchObject([{ identity: MARRIED, phone: NUMBER, earlierIdentities: [GRACE] }]);
+    const both = [mistyped, hers, { ...PETER, phone: NUMBER }, { ...PETER, phone: OTHER_NUMBER }, PETER];
+    const outcomes = async () => (await members.add(OPERATOR, both)).map(({ outcome }) => outcome);
+    expect(await outcomes()).toEqual(['added', 'known', 'added', 'added', 'known']);
+    expect(await outcomes()).not.toContain('added');
   });
 
   it('lists a full list in order, and refuses only the rows beyond it', async () => {
@@ -216,6 +234,70 @@ describeOnBothEngines('when a guardian lists her members', (databases) => {
     const grace = await add(GRACE);
     const [lost, fresh] = [await tokenOf(grace), await tokenOf(grace, true)];
     expect([await enrol('finder', GRACE, lost), await enrol('grace', GRACE, fresh)]).toEqual(['INVITE_REVOKED', 'ok']);
+  });
+
+  it('revokes the slip that went to a mistyped number, but not one that went to none', async () => {
+    const grace = await add(GRACE);
+    const sent = await tokenOf(grace);
+    for (const phone of [OTHER_NUMBER, OTHER_NUMBER])
+      expect((await members.change(OPERATOR, grace, { ...GRACE, phone })).slip?.status).toBe('open');
+    await members.change(OPERATOR, grace, { ...GRACE, phone: NUMBER });
+    expect(await enrol('stranger', GRACE, sent)).toBe('INVITE_REVOKED');
+    expect(await enrol('grace', GRACE, await tokenOf(grace))).toBe('ok');
+  });
+
+  it("remarks on a stranger's number, and stops counting his backup once the slip is lost", async () => {
+    const grace = await add({ ...GRACE, phone: OTHER_NUMBER });
+    const reachedAt = (contact: string, number = 1) => {
+      const plan = { ...EMPTY_PLAN, owner: { contact, mail: null, language: 'en' } };
+      return { backupVersion: number, policy: { number, paths: {}, plan } };
+    };
+    await enrol('stranger', GRACE, await tokenOf(grace), reachedAt(OTHER_NUMBER));
+    expect(await viewOf(grace)).not.toHaveProperty('hasOtherContact');
+    expect(await members.change(OPERATOR, grace, { ...GRACE, phone: NUMBER })).toMatchObject({ hasOtherContact: true });
+    await slipOf(grace);
+    const fresh = await tokenOf(grace, true);
+    expect(await enrol('stranger', GRACE, null, reachedAt(OTHER_NUMBER, 2))).toBe('ok');
+    expect(await viewOf(grace)).toMatchObject({ slip: { status: 'open' }, isProtected: false, canBeWarned: false });
+    expect(await enrol('grace', GRACE, fresh, reachedAt(NUMBER))).toBe('ok');
+    expect(await viewOf(grace)).toMatchObject({ isProtected: true, canBeWarned: true });
+    expect(await viewOf(grace)).not.toHaveProperty('hasOtherContact');
+  });
+
+  it('keeps her protected in later versions if she had used the lost slip herself', async () => {
+    const grace = await add(GRACE);
+    await enrol('grace', GRACE, await tokenOf(grace));
+    const { invite_id: lost } = (await findRow(db, 'invites', {}))!;
+    const fresh = await tokenOf(grace, true);
+    // The lowest id, which would otherwise be chosen.
+    for (const table of ['invites', 'version_invites'] as const)
+      await db.write((tx) => updateRows(tx, table, { invite_id: '-'.repeat(22) }, { invite_id: lost }));
+    for (const backupVersion of [2, 3]) {
+      expect(await enrol('grace', GRACE, fresh, { backupVersion })).toBe('ok');
+      expect((await viewOf(grace)).isProtected).toBe(true);
+    }
+  });
+
+  it('gives her a new slip after an interrupted enrolment has used hers', async () => {
+    const grace = await add(GRACE);
+    const first = await tokenOf(grace);
+    await enrol('closed tab', GRACE, first, { isCommitted: false });
+    expect(await enrol('grace', GRACE, first)).toBe('INVITE_USED_UP');
+    expect(await enrol('grace', GRACE, await tokenOf(grace))).toBe('ok');
+    expect((await viewOf(grace)).isProtected).toBe(true);
+  });
+
+  it('ends the slips of a guardian who has left, but not her open invites', async () => {
+    const [slip, open] = [await tokenOf(await add(GRACE)), await openInvite()];
+    await db.write((tx) => updateRows(tx, 'invites', { issuer_index: 99 }, {}));
+    expect(await enrol('thief', GRACE, slip)).toBe('INVITE_REVOKED');
+    const toHandOver = (self: number, departed: number[]) =>
+      node.get(InvitesRepository).listOpen(db, self, departed, NOW, 9);
+    expect(await toHandOver(1, [99])).toMatchObject([{ identity_digest: null }]);
+    expect(await toHandOver(99, [])).toHaveLength(2);
+    await enrol('peter', PETER, await tokenOf(await add(PETER)));
+    expect(await enrol('peter', GRACE, slip, { backupVersion: 2 })).toBe('INVITE_REVOKED');
+    expect(await enrol('wallet', GRACE, open)).toBe('ok');
   });
 
   it('admits a new name once the guardian has confirmed it', async () => {

@@ -68,12 +68,12 @@ export class MemberStoreService implements EpochContents {
     await this.rows.dropOfEpoch(tx, epoch);
   }
 
-  async #seal(tx: Tx, memberId: string, { identity, phone, slips }: MemberDetails) {
+  async #seal(tx: Tx, memberId: string, { identity, phone, slips, earlier }: MemberDetails) {
     const membership = await this.federation.current();
     this.federation.self(membership);
     const { epoch } = membership.current;
     await this.federation.requireEpoch(tx, epoch);
-    const plain = utf8(JSON.stringify({ identity, phone, slips }));
+    const plain = utf8(JSON.stringify({ identity, phone, slips, earlier }));
     const sealed = this.keystore.encryptAtRest(epoch, contextOf(memberId), plain);
     plain.fill(0);
     return { name_tag: this.#tagOf(identity), sealed, epoch };

@@ -20,10 +20,12 @@ export const memberDetails = z.object({
   phone: z.string().nullable(),
   /** Oldest first. Each keeps the name that it admits, and its token so that it can be printed again. */
   slips: z.array(z.object({ inviteId: inviteIdField, token: z.string(), identity: typedIdentity })),
+  /** What she was listed as before, oldest first. */
+  earlier: z.array(typedIdentity).optional(),
 });
 export type MemberDetails = z.infer<typeof memberDetails>;
 export type Slip = MemberDetails['slips'][number];
-export type Person = Omit<MemberDetails, 'slips'>;
+export type Person = Pick<MemberDetails, 'identity' | 'phone'>;
 
 export interface Member extends MemberDetails {
   readonly memberId: string;
@@ -37,8 +39,15 @@ export const canonicalOf = (identity: Person['identity']): CanonicalIdentity =>
   normalizeIdentity(identityInputOf(identity), ANY_TIME).canonical;
 
 /** Whether a slip admits the member under her present name. */
-export const isForPresentName = ({ identity }: Person, slip: Slip): boolean =>
+export const isForPresentName = ({ identity }: Person, slip: Pick<Slip, 'identity'>): boolean =>
   JSON.stringify(identity) === JSON.stringify(slip.identity) || canonicalOf(identity) === canonicalOf(slip.identity);
+
+/** The identities that she no longer has, each once. */
+export function earlierIdentitiesOf(member: MemberDetails): Person['identity'][] {
+  const all = [...(member.earlier ?? []), ...member.slips.map(({ identity }) => identity)];
+  const others = all.filter((identity) => !isForPresentName(member, { identity }));
+  return [...new Map(others.map((identity) => [canonicalOf(identity), identity])).values()];
+}
 
 /** @throws ProblemError PHONE_INVALID, or with a code of `normalizeIdentity`. No message quotes the row. */
 export async function parsePerson({ phone: typedPhone = '', ...typed }: TypedMember, now: number): Promise<Person> {

@@ -19,14 +19,15 @@ export interface Protection {
   readonly isProtected: boolean;
   readonly hasHeir: boolean;
   readonly canBeWarned: boolean;
+  readonly numbers: readonly string[];
 }
 
 interface Reach {
-  readonly hasNumber: boolean;
+  readonly numbers: readonly string[];
   readonly hasAddress: boolean;
 }
 
-const NO_REACH: Reach = { hasNumber: false, hasAddress: false };
+const NO_REACH: Reach = { numbers: [], hasAddress: false };
 
 /** Finds what members' slips have led to. A stranger's backup under a member's name came by another invite, so it never counts. */
 @Injectable()
@@ -41,7 +42,7 @@ export class ProtectionService {
     private readonly plans: PlanService,
   ) {}
 
-  /** By invite id, one entry for each standing item. Slips without one are left out. */
+  /** By invite id, one entry for each standing item. Slips without one are left out, and so are revoked ones. */
   async findEach(slips: readonly Slip[]): Promise<ReadonlyMap<string, readonly Protection[]>> {
     const sendsMail = (await this.settings.find('mail')) !== null;
     const found = new Map<string, Protection[]>();
@@ -57,7 +58,7 @@ export class ProtectionService {
     const paths = findHeader(row)?.paths ?? {};
     const policy = findBody(row.policy);
     const heirs = policy?.type === 'policy' && paths.inheritance !== undefined ? policy.paths.inheritance : undefined;
-    const { hasNumber, hasAddress } =
+    const { numbers, hasAddress } =
       policy?.type === 'policy' && policy.plan === null ? NO_REACH : await this.#reachOf(row.policy_id);
     return {
       // A will has no recovery path, and gives her nothing back.
@@ -66,7 +67,8 @@ export class ProtectionService {
         heirs !== undefined &&
         heirs.namesNobody !== true &&
         (heirs.executors.length > 0 || paths.inheritance?.unlock === 'phrase'),
-      canBeWarned: hasNumber || (hasAddress && sendsMail),
+      canBeWarned: numbers.length > 0 || (hasAddress && sendsMail),
+      numbers,
     };
   }
 
@@ -78,7 +80,7 @@ export class ProtectionService {
     const plan = await this.plans.find(policyId);
     // Not remembered: the plan's key may still arrive.
     if (plan === null) return NO_REACH;
-    const reach = { hasNumber: findNumbersToDial(plan.owner.contact).length > 0, hasAddress: plan.owner.mail !== null };
+    const reach = { numbers: findNumbersToDial(plan.owner.contact), hasAddress: plan.owner.mail !== null };
     this.#reaches.set(policyId, reach);
     return reach;
   }

@@ -63,7 +63,7 @@ export class SlipService {
     return this.#turns.run(async () => {
       const member = await this.members.get(this.db, memberId);
       // First, because a lost slip must stop working even if no new one can be made.
-      if (isLost) await this.#revoke(operator, member);
+      if (isLost) await this.#revokeLost(operator, member);
       const { membership, home } = await this.invites.requireOpen();
       const slip =
         (await this.#listOpen(member)).findLast(
@@ -91,14 +91,24 @@ export class SlipService {
   revokeBefore(
     operator: OperatorCaller,
     memberId: string,
-    stays: (slip: Slip) => boolean,
+    stays: (slip: Slip, before: Member) => boolean,
     change: () => Promise<void>,
   ): Promise<void> {
     return this.#turns.run(async () => {
       const member = await this.members.get(this.db, memberId);
-      await this.#revoke(operator, { slips: member.slips.filter((slip) => !stays(slip)) });
+      await this.#revoke(operator, { slips: member.slips.filter((slip) => !stays(slip, member)) });
       await change();
     });
+  }
+
+  /** Also revokes the used slips for her present name, or for any if that has none, since a finder may have used one. */
+  async #revokeLost(operator: OperatorCaller, member: Member): Promise<void> {
+    await this.#revoke(operator, member);
+    const present = member.slips.filter((slip) => isForPresentName(member, slip));
+    for (const { inviteId } of present.length > 0 ? present : member.slips) {
+      const invite = await this.inviteRows.find(inviteId);
+      if (invite?.revokedAt === null) await this.invites.revoke(operator, inviteId);
+    }
   }
 
   async #revoke(operator: OperatorCaller, member: Pick<Member, 'slips'>): Promise<void> {

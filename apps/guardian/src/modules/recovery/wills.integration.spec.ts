@@ -14,6 +14,7 @@ import { systemRng } from '@wardkeep/crypto/internal';
 import { codeOf, IDENTITY, keyOf, OPERATOR, textOf } from '../../testing/claimants.fixture.js';
 import { describeOnBothEngines } from '../../testing/databases.js';
 import { DAY, HEIR, INHERITANCE_POLICY, NOTARY } from '../../testing/heirs.fixture.js';
+import { updateRows } from '../../testing/tables.js';
 import { BELOW_FLOOR, reportVersion } from '../../testing/versions.fixture.js';
 import { CasesService } from '../cases/cases.service.js';
 import { idOf, type OwnerNode, startOwnerNode } from '../claims/status/owner-node.fixture.js';
@@ -96,6 +97,16 @@ describeOnBothEngines('when the owner of a will recovers', (databases) => {
     node.clock.time += 15 * DAY;
     expect(await shownTo(built)).toMatchObject([{ backupId: idOf(will) }]);
     expect(await takeOver(built, { sealed })).toBe('WILL_NOT_READY');
+  });
+
+  it("keeps a slip's holder to her name through a recovery, the will's take-over and a second recovery", async () => {
+    await node.db.write((tx) => updateRows(tx, 'owners', { needs_slip: 1 }, {}));
+    const enrolAnother = (owner: string) => codeOf(() => ada.addItem(owner, {}, { lookup: HEIR }));
+    const built = await ada.recover(first, 'new');
+    node.clock.time += 15 * DAY;
+    expect([await takeOver(built), await enrolAnother('new')]).toEqual(['ok', 'INVITE_OTHER_NAME']);
+    await ada.recover(await ada.addItem('new'), 'third');
+    expect(await enrolAnother('third')).toBe('INVITE_OTHER_NAME');
   });
 
   it('refuses looser conditions from the new key, and accepts stricter ones', async () => {

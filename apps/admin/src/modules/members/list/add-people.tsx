@@ -7,7 +7,7 @@ import { useTranslation } from 'react-i18next';
 import { ApiError, call } from '../../../api/request.js';
 import { nameOf, needsSlip, typedMemberOf } from '../member-facts.js';
 import { ProgressLine } from '../progress-line.js';
-import type { ComparedPerson } from './list-preview.js';
+import type { ComparedPerson } from './compare-people.js';
 
 /** A full list refuses every further row for one reason. */
 const REFUSALS_SHOWN = 5;
@@ -30,7 +30,11 @@ export function AddPeople({ people, onAdded }: AddPeopleProps): React.JSX.Elemen
         setDone(at);
         const members = all
           .slice(at, at + MEMBER_LIST.rowsPerRequest)
-          .map(({ identity, phone, known }) => typedMemberOf(known?.identity ?? identity, phone));
+          .map(({ identity, phone, known, isNamesake }) => ({
+            ...typedMemberOf(known?.identity ?? identity, known?.phone ?? phone),
+            // The node sees only one part of the list at a time.
+            ...(isNamesake && { isNamesake }),
+          }));
         rows.push(...(await call('addMembers', { body: { members } })).rows);
       }
       return {

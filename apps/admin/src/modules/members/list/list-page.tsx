@@ -1,5 +1,4 @@
 import { Button, Group, Text } from '@mantine/core';
-import type { MemberView } from '@wardkeep/operator';
 import { ErrorNotice, Page, useNow } from '@wardkeep/ui';
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -9,11 +8,12 @@ import { BackToMembers } from '../back-link.js';
 import { useGuardiansCountry } from '../country-select.js';
 import { useShowSlips } from '../slips/slip-choice.js';
 import { AddPeople } from './add-people.js';
+import { comparePeople } from './compare-people.js';
 import { type ListDraft, useListDraft } from './list-draft.js';
 import { ListInput } from './list-input.js';
-import { FaultList, NamesakeNotice, PeopleTable } from './list-preview.js';
+import { FaultList, NamesakeNotice, OtherNumbers, PeopleTable } from './list-preview.js';
 import { ListQuestions } from './list-questions.js';
-import { findSamePerson, type MemberList, personKey, readMemberList } from './read-list.js';
+import { type MemberList, readMemberList } from './read-list.js';
 
 const HOUR_MS = 3_600_000;
 
@@ -24,22 +24,8 @@ function ListPeople(props: { readonly list: MemberList; readonly onAllAdded: () 
   const showSlips = useShowSlips();
   const { data, error, isPending } = useAdminQuery('memberList');
   const now = useNow(HOUR_MS);
-  const people = useMemo(() => {
-    const members = new Map<string, MemberView[]>();
-    for (const member of data?.members ?? []) {
-      const key = personKey(member.identity, now);
-      members.set(key, [...(members.get(key) ?? []), member]);
-    }
-    return list.people.map((person) => {
-      const namesakes = members.get(personKey(person.identity, now)) ?? [];
-      const known = findSamePerson(namesakes, person.phone);
-      return {
-        ...person,
-        known,
-        isNamesake: known === undefined && (namesakes.length > 0 || person.hasNamesake === true),
-      };
-    });
-  }, [list, data, now]);
+  const [others, setOthers] = useState<readonly number[]>([]);
+  const people = useMemo(() => comparePeople(list.people, data?.members ?? [], others, now), [list, data, others, now]);
   const known = people.filter((person) => person.known !== undefined).length;
   const finish = (memberIds: string[], refused: number): void => {
     const leftOut = list.faults.length + refused;
@@ -56,6 +42,7 @@ function ListPeople(props: { readonly list: MemberList; readonly onAllAdded: () 
             {t('memberList.list.found', { count: people.length })}{' '}
             {known === 0 ? null : t('memberList.list.foundKnown', { count: known })}
           </Text>
+          <OtherNumbers people={people} others={others} onChange={setOthers} />
           <NamesakeNotice people={people} />
           <PeopleTable people={people} />
           <AddPeople people={people} onAdded={finish} />

@@ -1,19 +1,12 @@
-import { Alert, Text } from '@mantine/core';
-import type { MemberView } from '@wardkeep/operator';
+import { Alert, Checkbox, Stack, Text } from '@mantine/core';
 import { formatPhoneNumber } from '@wardkeep/protocol/internal/phone-number';
 import { Icon, readableBirthDate } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { nameOf } from '../member-facts.js';
 import { Paged } from '../pager.js';
-import type { ListedPerson, RowFault } from './read-list.js';
+import type { ComparedPerson } from './compare-people.js';
+import type { RowFault } from './read-list.js';
 import '../members.css';
-
-export interface ComparedPerson extends ListedPerson {
-  /** Set if she is a member already. */
-  readonly known: MemberView | undefined;
-  /** Whether she is new, although a member or an earlier line has her name and date of birth. */
-  readonly isNamesake: boolean;
-}
 
 const COLUMNS = ['name', 'birth', 'phone', 'line'];
 /** A cell that is no name, date or number may be a whole page of text. */
@@ -47,9 +40,52 @@ export function FaultList({ faults }: { readonly faults: readonly RowFault[] }):
   );
 }
 
+interface OtherNumbersProps {
+  readonly people: readonly ComparedPerson[];
+  /** The lines that the guardian has marked as other people. */
+  readonly others: readonly number[];
+  readonly onChange: (others: readonly number[]) => void;
+}
+
+/** The lines that are taken for members although their numbers differ. */
+export function OtherNumbers({ people, others, onChange }: OtherNumbersProps): React.JSX.Element | null {
+  const { t } = useTranslation();
+  const asked = people.filter(({ numberOnList }) => numberOnList !== null);
+  return asked.length === 0 ? null : (
+    <Alert color="orange" icon={<Icon name="warning" />} title={t('memberList.list.otherNumbers')}>
+      <Text size="sm" mb="xs">
+        {t('memberList.list.otherNumbersText')}
+      </Text>
+      <Paged items={asked}>
+        {(shown) => (
+          <Stack gap="sm">
+            {shown.map(({ line, identity, phone, numberOnList }) => (
+              <Checkbox
+                key={line}
+                label={t('memberList.list.isOther', {
+                  line,
+                  name: nameOf(identity),
+                  pasted: formatPhoneNumber(phone ?? ''),
+                  listed: formatPhoneNumber(numberOnList ?? ''),
+                })}
+                checked={others.includes(line)}
+                onChange={() =>
+                  onChange(others.includes(line) ? others.filter((each) => each !== line) : [...others, line])
+                }
+              />
+            ))}
+          </Stack>
+        )}
+      </Paged>
+    </Alert>
+  );
+}
+
 export function NamesakeNotice({ people }: { readonly people: readonly ComparedPerson[] }): React.JSX.Element | null {
   const { t } = useTranslation();
-  const lines = people.filter(({ isNamesake }) => isNamesake).map(({ line }) => line);
+  const lines = people
+    .filter(({ isNamesake, numberOnList }) => isNamesake && numberOnList === null)
+    .map(({ line }) => line);
   return lines.length === 0 ? null : (
     <Alert color="orange" icon={<Icon name="warning" />} title={t('memberList.list.namesakes')}>
       {t('memberList.list.namesakesText', { count: lines.length, lines: lines.join(', ') })}

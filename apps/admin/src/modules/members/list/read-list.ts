@@ -69,8 +69,8 @@ type Cells = Readonly<Record<NonNullable<ColumnRole>, string>> & { readonly line
 export const personKey = ({ surname, givenNames, dateOfBirth }: IdentityInput, now: number): string =>
   normalizeIdentity({ surname, givenNames, dateOfBirth }, now).canonical;
 
-/** Which of the people with one name and date of birth has this number. Many papers say 1 January, so another number is another person. */
-export function findSamePerson<Person extends { readonly phone: string | null }>(
+/** Which of the people with one name and date of birth has this number. Many papers say 1 January, so in one list another number is another person. */
+function findSamePerson<Person extends { readonly phone: string | null }>(
   namesakes: readonly Person[],
   phone: string | null,
 ): Person | undefined {

@@ -1,9 +1,10 @@
 import { Injectable } from '@nestjs/common';
-import { type FederationPolicies, invite as inviteStatement, LIMITS } from '@wardkeep/protocol/internal';
+import { type FederationPolicies, hasGuardian, invite as inviteStatement, LIMITS } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import type { Reads, Row, Tx } from '../../../platform/database/index.js';
 import { FirstCopiesService } from '../../federation/invites/first-copies.service.js';
 import { type InviteRow, InvitesRepository } from '../../federation/invites/invites.repository.js';
+import { FederationService } from '../../membership/federation.service.js';
 import { backupProblem } from './backup-problems.js';
 import { OwnerRepository } from './owner.repository.js';
 import { RetainedVersionRepository } from './retained-version.repository.js';
@@ -44,6 +45,7 @@ export class QuotaService {
     private readonly retained: RetainedVersionRepository,
     private readonly firstCopies: FirstCopiesService,
     private readonly clock: Clock,
+    private readonly federation: FederationService,
   ) {}
 
   /**
@@ -147,7 +149,17 @@ export class QuotaService {
   }
 
   private async findPresented(reader: Reads, { tokenKey }: QuotaRequest): Promise<InviteRow | null> {
-    return tokenKey === undefined ? null : this.invites.findByToken(reader, tokenKey);
+    return tokenKey === undefined ? null : this.findByToken(reader, tokenKey);
+  }
+
+  /** The slips of a guardian who has left count as revoked: nobody can see or cancel them, and a thief may have their tokens. */
+  private async findByToken(reader: Reads, tokenKey: string): Promise<InviteRow | null> {
+    const invite = await this.invites.findByToken(reader, tokenKey);
+    if (invite === null || !isSlip(invite)) return invite;
+    const { current } = await this.federation.current();
+    return hasGuardian(current, invite.issuerIndex)
+      ? invite
+      : { ...invite, revokedAt: invite.revokedAt ?? this.clock.now() };
   }
 
   private async admit(tx: Tx, request: QuotaRequest): Promise<InviteRow | null> {
@@ -187,7 +199,7 @@ export class QuotaService {
   }
 
   private async findInvite(reader: Reads, tokenKey: string, now: number): Promise<InviteRow> {
-    const found = await this.invites.findByToken(reader, tokenKey);
+    const found = await this.findByToken(reader, tokenKey);
     if (found === null) throw unknown();
     const problem = findLapse(found, now);
     if (problem !== null) throw problem;
@@ -218,5 +230,10 @@ const otherName = () =>
     'a slip admits only the name and date of birth on it, so this identity needs its own slip',
   );
 const exceeded = () => backupProblem('QUOTA_EXCEEDED', 'payload exceeds the quota of this owner key');
-const usedUp = ({ uses }: InviteRow) =>
-  backupProblem('INVITE_USED_UP', `all ${String(uses)} uses of this invite are taken`);
+const usedUp = (invite: InviteRow) =>
+  backupProblem(
+    'INVITE_USED_UP',
+    isSlip(invite)
+      ? 'this slip has been used, perhaps by an enrolment that was interrupted'
+      : `all ${String(invite.uses)} uses of this invite are taken`,
+  );

@@ -5,7 +5,7 @@ import { BACKUP } from './backup-rows.js';
 
 const INVITE = { invite_id: 'text?', issuer_index: 'integer?', is_slip: 'integer?' } as const;
 const OF_VERSION = { ...INVITE, manifest_id: 'text', needs_slip: 'integer?' } as const;
-const OF_KEY = { ...INVITE, backup_id: 'text', lookup_tag: 'blob' } as const;
+const OF_KEY = { ...INVITE, backup_id: 'text', lookup_tag: 'blob', revoked_at: 'integer?' } as const;
 const STANDING = { ...BACKUP, invite_id: 'text' } as const;
 
 /** `invite_id` is null if the node knows of no invite. */
@@ -34,7 +34,11 @@ const selectOfBackup = precompile((backupId: string, limit: number) =>
     .limit(limit),
 );
 const selectOfKey = precompile((ownerKey: string) =>
-  withInvites.select(['b.backup_id', 'b.lookup_tag']).distinct().where('b.owner_key', '=', ownerKey),
+  withInvites
+    .leftJoin('invites as s', 's.invite_id', 'v.invite_id')
+    .select(['b.backup_id', 'b.lookup_tag', 's.revoked_at'])
+    .distinct()
+    .where('b.owner_key', '=', ownerKey),
 );
 const insert = precompile((row: NewRow<'version_invites'>) => insertIfAbsent('version_invites', row));
 
@@ -55,16 +59,18 @@ export class VersionInviteRepository {
     return reader.all(selectOfKey(ownerKey), OF_KEY);
   }
 
-  /** The committed versions that a few hundred slips admitted, and that are neither replaced nor deleted. */
+  /** The committed versions that a few hundred slips admitted, and that are neither replaced nor deleted. A revoked slip has none. */
   listStanding(reader: Reads, inviteIds: readonly string[]): Promise<RowOf<typeof STANDING>[]> {
     const query = kysely
       .selectFrom('version_invites as v')
       .innerJoin('backups as b', 'b.manifest_id', 'v.manifest_id')
+      .leftJoin('invites as s', 's.invite_id', 'v.invite_id')
       .select(['v.invite_id', ...columnsOf(BACKUP).map((column) => `b.${column}` as const)])
       .where('v.invite_id', 'in', inviteIds)
       // Written so that SQLite starts from the slips, and not from all committed versions.
       .where((eb) => eb(eb.fn.coalesce('b.status', eb.val('')), '=', 'committed'))
-      .where('b.delete_at', 'is', null);
+      .where('b.delete_at', 'is', null)
+      .where('s.revoked_at', 'is', null);
     return reader.all(query, STANDING);
   }
 

@@ -44,9 +44,12 @@ export class VersionInviteService {
             },
           ];
     const isOwn = (row: (typeof held)[number]): boolean => row.backup_id === manifest.body.header.backupId;
+    // A slip that was replaced as lost must not displace the one that she got for it.
+    const unrevoked = underName.filter((row) => row.revoked_at === null);
     const chosen =
-      [presented, underName.filter(isOwn), underName].flatMap(inOrder).find(isSlip) ??
-      [held.filter(isOwn), presented, held].flatMap(inOrder).find(isOpenInvite);
+      [presented, unrevoked.filter(isOwn), unrevoked, underName.filter(isOwn), underName]
+        .flatMap(inOrder)
+        .find(isSlip) ?? [held.filter(isOwn), presented, held].flatMap(inOrder).find(isOpenInvite);
     if (typeof chosen?.invite_id !== 'string') return;
     const { invite_id, issuer_index } = chosen;
     await this.rows.insert(tx, { manifest_id: manifest.id, invite_id, issuer_index, is_slip: Number(isSlip(chosen)) });

@@ -22,6 +22,7 @@ import {
 } from '../../../testing/claimants.fixture.js';
 import { describeOnBothEngines } from '../../../testing/databases.js';
 import { APPROVE, DAY, HEIR } from '../../../testing/heirs.fixture.js';
+import { findRow, insertRow, updateRows } from '../../../testing/tables.js';
 import { BELOW_FLOOR, reportVersion } from '../../../testing/versions.fixture.js';
 import { NameConfirmationService } from '../../inheritance/name-confirmation.service.js';
 import { OwnerCallsService } from '../../notifications/calls/owner-calls.service.js';
@@ -137,6 +138,24 @@ describeOnBothEngines('a backup that is locked by a name', (databases) => {
       'WRONG_SUBJECT',
       'ok',
     ]);
+  });
+
+  it("keeps a slip's holder to her name after a doubted take-over, and admits her new seed under that slip", async () => {
+    const slip = { invite_id: 'S'.repeat(22), issuer_index: 1, is_slip: 1 };
+    await node.db.write(async (tx) => {
+      await updateRows(tx, 'owners', { needs_slip: 1 }, {});
+      await insertRow(tx, 'version_invites', { ...slip, manifest_id: sealed.manifest.id });
+    });
+    const built = await node.openClaim();
+    await voteWith(built, stating(NUMBER));
+    await othersMatch(built, 'contact');
+    node.clock.time += DELAY;
+    expect(await listed(built)).toMatchObject({ doubt: 'contact-only' });
+    expect([await ada.release(built, sealed), await takeOver(built, sealed, true)]).toEqual(['ok', 'ok']);
+    await node.sayAs('new', 'deletion', { backupId: idOf(sealed), nonce: 'A'.repeat(43) });
+    expect(await codeOf(() => ada.addItem('new', {}, { lookup: HEIR }))).toBe('INVITE_OTHER_NAME');
+    const { manifest } = await ada.addItem('new');
+    expect(await findRow(node.db, 'version_invites', { manifest_id: manifest.id })).toMatchObject(slip);
   });
 
   it('signs nothing on a wrong ground, and compares only five wrong numbers', async () => {

@@ -59,10 +59,10 @@ export class InviteHandoverWorker implements OnApplicationBootstrap {
     if (self === undefined || indexes.every((index) => founders.includes(index))) return;
     const { signingKey } = this.federation.ownPosition(membership);
     if (this.#doneWith === signingKey) return;
-    // The longest-serving guardian stands in for issuers who have left.
+    // The longest-serving guardian stands in for issuers who have left. Their slips end with them.
     const everyone = membership.chain.flatMap(({ config }) => config.guardians.map(({ index }): number => index));
     const departed = self === Math.min(...indexes) ? everyone.filter((index) => !indexes.includes(index)) : [];
-    const open = await this.invites.listOpen(this.db, [self, ...departed], this.clock.now(), MAX_HANDED_OVER);
+    const open = await this.invites.listOpen(this.db, self, departed, this.clock.now(), MAX_HANDED_OVER);
     for (let at = 0; at < open.length; at += BATCH)
       await this.db.write((tx) => this.#signAgain(tx, open.slice(at, at + BATCH)));
     this.#doneWith = signingKey;

@@ -89,10 +89,17 @@ export class InvitesRepository {
     return (await reader.all(selectRows('invites').where('invite_id', 'in', inviteIds))).map(inviteOf);
   }
 
-  /** Some guardians' invites that still admit an owner, newest first. Slips come last, because each serves only one person. */
-  listOpen(reader: Reads, issuers: readonly number[], now: number, limit: number): Promise<Row<'invites'>[]> {
+  /** One guardian's invites that still admit an owner, and those of some others except their slips, newest first. Slips come last, because each serves only one person. */
+  listOpen(
+    reader: Reads,
+    issuer: number,
+    others: readonly number[],
+    now: number,
+    limit: number,
+  ): Promise<Row<'invites'>[]> {
     const open = selectRows('invites')
-      .where('issuer_index', 'in', issuers)
+      .where('issuer_index', 'in', [issuer, ...others])
+      .where((eb) => eb('issuer_index', '=', issuer).or('identity_digest', 'is', null))
       .where('revoked_at', 'is', null)
       .where('expires_at', '>', now)
       .whereRef('used', '<', 'uses')
