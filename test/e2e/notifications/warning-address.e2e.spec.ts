@@ -46,8 +46,8 @@ afterAll(async () => {
 });
 
 it('adds a warning address to a backup, and reports which guardians can send to it', async () => {
-  expect(await said('enrol', ...backup())).toContain('No email will warn you');
-  expect(await said('check-up', ...state())).toContain('No email will warn you');
+  expect(await said('enrol', ...backup())).toContain('NO WARNING');
+  expect(await said('check-up', ...state())).toContain('NO WARNING');
   expect(await wardkeep(['mail', 'set', '--mail', 'anna@', ...state()])).toMatchObject({ json: { code: 'USAGE' } });
   await mustSucceed('mail', 'set', '--mail', 'first@example.org', ...state());
   await waitFor('every guardian to have the address', async () => (await shown()).unknown.length === 0);

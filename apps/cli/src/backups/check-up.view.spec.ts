@@ -55,6 +55,13 @@ describe('when a check-up finds a claim', () => {
     expect(linesOf('vetoed').slice(1)).toEqual(['  on backup b']);
   });
 
+  it('offers no deadline for a check-in once it has passed', () => {
+    const textAt = (answerBy: number) =>
+      checkUpLines({ ...NO_FINDINGS, deaths: [{ backupId: 'b', heardAt: 0, answerBy, isAnswered: false }] }).join();
+    expect(textAt(Date.now() + 60_000)).toContain('Check in by');
+    expect(textAt(Date.now() - 60_000)).toMatch(/time to answer ended .* Check in now: wardkeep check-in/);
+  });
+
   it('suggests a check-in until a death notice is answered', () => {
     const death = { backupId: 'b', heardAt: 0, answerBy: 1, isAnswered: false };
     const linesOf = (isAnswered: boolean) =>

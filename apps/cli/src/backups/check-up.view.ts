@@ -131,9 +131,13 @@ function otherItemLines(dates: ReleaseDates, command: string): string[] {
 }
 
 function deathLines({ backupId, heardAt, answerBy }: CheckUpView['deaths'][number]): string[] {
+  const step =
+    answerBy > Date.now()
+      ? `Check in by ${formatTime(answerBy)}, or your heirs will be notified`
+      : `The time to answer ended ${formatTime(answerBy)}, so your heirs may have been notified. Check in now`;
   return [
     `A GUARDIAN RECEIVED A NOTICE OF YOUR DEATH: ${formatTime(heardAt)}.`,
-    `  Check in by ${formatTime(answerBy)}, or your heirs will be notified: wardkeep check-in --backup ${backupId}`,
+    `  ${step}: wardkeep check-in --backup ${backupId}`,
   ];
 }
 

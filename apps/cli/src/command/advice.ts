@@ -120,7 +120,7 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
     'No guess was used. Select the backup from before the device was lost: wardkeep claim recover --backup ID',
   NOT_JOINED: 'Join a federation first: wardkeep join INVITE',
   NOT_ENROLLED:
-    'wardkeep check-up lists the backups in this folder, and finishes an enrolment that waits for a guardian. If there is neither, make a backup: wardkeep enrol',
+    'If this folder has no backup, make one with wardkeep enrol, or continue a recovery with wardkeep claim status. Otherwise wardkeep check-up lists its backups, and finishes an enrolment that waits for a guardian.',
   ENROLMENT_OUTDATED: 'The interrupted enrolment cannot be resumed. Start it again: wardkeep enrol, or wardkeep renew',
   CLAIMS_UNKNOWN:
     'There may be a claim that you cannot see. Check your connection or call a guardian, then run: wardkeep check-up',

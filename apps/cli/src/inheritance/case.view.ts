@@ -52,7 +52,7 @@ export function contradictionLines({ contradictions }: CaseView): string[] {
 
 /** A backup's release conditions, the unmet one, and the owner's notes for guardians. */
 export function heirsBackupLines(
-  { heirs, path, status, isSuperseded, isDisputed = false }: CaseBackup,
+  { heirs, path, status, isSuperseded, isDisputed = false, byName }: CaseBackup,
   named: ReturnType<typeof executorsOf>,
   isOver: boolean,
   isDateUnknown: boolean,
@@ -64,6 +64,8 @@ export function heirsBackupLines(
   );
   const { change } = heirs;
   const twice = isDoubled ? ', twice as long as usual' : '';
+  const unnamed =
+    path === 'recovery' || byName !== undefined ? 'the owner named no heir' : 'for anyone with the phrase';
   const isStopped = missing === 'CLAIM_VETOED' || missing === 'CLAIM_EXPIRED';
   const progress = [
     ...(status === 'releasable' ? ['ready for release to the heirs'] : []),
@@ -80,7 +82,7 @@ export function heirsBackupLines(
     heirs.namesNobody === true
       ? `the owner removed every heir; a stand-in ${standIn ? 'may' : 'may not'} claim`
       : numbers.length === 0
-        ? 'for anyone with the phrase'
+        ? unnamed
         : `for ${numbers.join(', ')}; ${String(together)} must take part; a stand-in ${standIn ? 'may' : 'may not'} replace one`,
     ...namingLines(heirs.named),
     ...(change === undefined

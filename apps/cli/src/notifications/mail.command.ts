@@ -5,9 +5,11 @@ import {
   type DeviceState,
   fetchMailSenders,
   findRenewalAtStake,
+  isDoubted,
   lacksMailSender,
   type ClientContext,
   confirmMail,
+  contactOf,
   type MailCodeSent,
   mailOf,
   type OtherItemsReached,
@@ -17,6 +19,7 @@ import {
   type StoredBackup,
 } from '@wardkeep/client/internal';
 import { LIMITS, type BackupId } from '@wardkeep/protocol/internal';
+import { findPhoneNumbers } from '@wardkeep/protocol/internal/phone-number';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { chooseOwnBackup, OWN_BACKUP_OPTION } from '../backups/choose-backup.js';
@@ -32,11 +35,20 @@ import { offerConfirmation } from './offer-confirmation.js';
 const NO_SENDER =
   'No guardian has confirmed that it can email you about a claim. Ask them to set up a mail server, and run wardkeep check-up often until they do.';
 
+const numbersOf = async (state: DeviceState, backup: StoredBackup): Promise<string[]> =>
+  findPhoneNumbers((await contactOf(state, backup)).contact ?? '');
+
 /** The owner's next step towards working warnings; empty for a confirmed address. */
-function ownMailLines(backupId: string, mail: OwnMail | null): string[] {
+export function ownMailLines(backupId: string, mail: OwnMail | null, numbers: readonly string[]): string[] {
   const set = (address: string): string => `wardkeep mail set --backup ${backupId} --mail ${address}`;
+  if (mail === null && numbers.length > 0)
+    return [
+      `If somebody claims this backup, your guardians are asked to call or message ${numbers.join(' or ')}. To get an email too: ${set('ADDRESS')}`,
+    ];
   if (mail === null)
-    return [`No email will warn you if somebody claims this backup. Add an address: ${set('ADDRESS')}`];
+    return [
+      `NO WARNING: no email will warn you if somebody claims this backup, and it has no phone number with a country code. Only wardkeep check-up would tell you. Add an address: ${set('ADDRESS')}`,
+    ];
   const { address, isConfirmed, isFromContact = false } = mail;
   if (isFromContact)
     return [`${address} is only in your contact text, which guardians on older software do not use: ${set(address)}`];
@@ -47,7 +59,7 @@ function ownMailLines(backupId: string, mail: OwnMail | null): string[] {
 function senderLines(guardians: Record<'senders' | 'nonSenders' | 'unknown', readonly number[]>): string[] {
   const { senders, nonSenders, unknown } = guardians;
   if (senders.length + unknown.length === 0)
-    return ['No guardian can email you, so no warning will arrive. Ask them to set up a mail server.'];
+    return ['No guardian can email you, so no email will warn you. Ask them to set up a mail server.'];
   const line = (text: string, indexes: readonly number[]) => (indexes.length === 0 ? [] : [text + indexes.join(', ')]);
   return [
     ...line('Guardians that send warnings: ', senders),
@@ -126,17 +138,16 @@ export function addMailCommands(program: Command, session: Session): void {
 
 async function describeMail(context: ClientContext, backup: StoredBackup): Promise<CommandOutcome> {
   const { backupId, federationId } = backup;
-  const mail = await mailOf(await readState(context), backup);
+  const state = await readState(context);
+  const mail = await mailOf(state, backup);
+  const steps = ownMailLines(backupId, mail, await numbersOf(state, backup));
   const health = (await checkUp(context, federationId)).backups.find((each) => each.backupId === backupId);
   const { senders = [], nonSenders = [] } = health?.mail ?? {};
   const unknown = [...(health?.guardians.keys() ?? [])].filter((index) => ![...senders, ...nonSenders].includes(index));
   const guardians = { senders, nonSenders, unknown };
   return {
     json: { backupId, address: mail?.address ?? null, confirmed: mail?.isConfirmed ?? false, ...guardians },
-    text:
-      mail === null
-        ? ownMailLines(backupId, mail)
-        : [`Warning address: ${mail.address}`, ...senderLines(guardians), ...ownMailLines(backupId, mail)],
+    text: mail === null ? steps : [`Warning address: ${mail.address}`, ...senderLines(guardians), ...steps],
   };
 }
 
@@ -189,7 +200,9 @@ function requireSent({ guardian, results }: MailCodeSent): void {
 export async function mailLines(context: ClientContext, backupId: BackupId): Promise<string[]> {
   const state = await readState(context);
   const backup = state.backups.find((each) => each.backupId === backupId);
-  return backup === undefined ? [] : ownMailLines(backupId, await mailOf(state, backup));
+  return backup === undefined
+    ? []
+    : ownMailLines(backupId, await mailOf(state, backup), await numbersOf(state, backup));
 }
 
 /**
@@ -219,8 +232,11 @@ export async function unwarnedLines(state: DeviceState, { backups }: CheckUpResu
   for (const { backupId, mail, takenOver, deletedFrom } of backups) {
     const stored = state.backups.find((each) => each.backupId === backupId);
     if (stored === undefined || takenOver !== null || deletedFrom !== undefined || !lacksMailSender(mail)) continue;
-    const hasAddress = (await mailOf(state, stored)) !== null;
-    for (const line of hasAddress ? [NO_SENDER] : ownMailLines(backupId, null)) lines.add(line);
+    // A doubted backup takes no new address, and its number may be a planter's.
+    if (isDoubted(stored)) continue;
+    if ((await mailOf(state, stored)) !== null) lines.add(NO_SENDER);
+    else if ((await numbersOf(state, stored)).length === 0)
+      for (const line of ownMailLines(backupId, null, [])) lines.add(line);
   }
   return [...lines];
 }

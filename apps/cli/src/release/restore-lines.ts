@@ -70,7 +70,7 @@ export function restoreLines({
   const isPlain = items.length < 2 && items[0]?.deletedAt === undefined;
   if (progress === undefined || (progress.restored === 0 && isPlain)) return willLines;
   const backupLine = (item: RestoreItem): string => {
-    const note = item.isOfOtherKey ? ' (from another device)' : '';
+    const note = item.isOfOtherKey ? ' (made with another Wardkeep key)' : '';
     const deleted = deletionNote(item.deletedAt, item.isDeletionVoid === true);
     return `Backup ${item.backupId} of ${formatTime(item.committedAt)}${note}: ${deleted}${backupStep(item, isDateUnknown)}`;
   };
