@@ -50,7 +50,7 @@ function defineTests(release: Release, { halfMatched, doubted }: FrozenByName): 
     expect((await run('doubted', 'check-up')).doubted).toEqual([{ backupId, doubt: 'contact-only' }]);
     const again = await run('doubted', 'claim', 'recover', '--out', frozen.cli.newPath());
     expect(again).toMatchObject({ doubt: 'contact-only', ownership: 'installed' });
-    await run('doubted', 'answer', 'moved', `--backup=${backupId}`);
+    await run('doubted', 'answer', 'moved', `--backup=${backupId}`, '--accept-loss');
     const { doubted: left, backups } = await run('doubted', 'check-up');
     expect([left, backups[0].deletedFrom]).toEqual([undefined, expect.any(Number)]);
   });

@@ -91,10 +91,11 @@ const NOTICES = {
   'no-warning': 'No email would warn you of a claim, so open this wallet often.',
 };
 
-export function describeNotice({ type, words, isRecoveryForgotten }) {
+export function describeNotice({ type, words, isRecoveryForgotten, opensUntil }) {
   if (isRecoveryForgotten)
     return 'Your guardians lost the record of your restore, so your old device controls the backup again. Call them today, and restore it again.';
   if (type === 'claim') return `Someone is claiming your backup, with the words “${words.join(' ')}”.`;
+  if (opensUntil !== undefined) return `${NOTICES[type]} After ${dateOf(opensUntil)}, saving it takes a new claim.`;
   // Later releases may add types.
   return NOTICES[type] ?? `Ask a guardian about your backup (${type}).`;
 }

@@ -151,7 +151,11 @@ function noticeItem(notice) {
     );
   if (notice.type === 'sweep-unfinished') {
     offer('Save its wallet file', () => saveDoubted(notice.backupId), 'Show the file to nobody.');
-    offer('I have moved the money', () => wardkeep.answerDoubt(notice.backupId, 'moved'), 'That backup is closed.');
+    offer(
+      'I have moved the money',
+      () => wardkeep.answerDoubt(notice.backupId, 'moved'),
+      (hasNewBackup) => `That backup is closed.${hasNewBackup ? '' : ' Your new wallet has no backup here yet.'}`,
+    );
   }
   if (notice.type === 'death-notice')
     offer('I am alive', () => wardkeep.checkIn(notice.backupId, notice.federationId), 'Your guardians were told.');
@@ -172,7 +176,9 @@ function noticeItem(notice) {
 
 /** The SDK cannot recover e-cash, so this app cannot sweep a doubted seed. It hands that to the command line. */
 async function saveDoubted(backup) {
-  const { doubted = [] } = await wardkeep.restoreWallet({ app: APP, backup });
+  const step = await wardkeep.restoreWallet({ app: APP, backup, startsAgain: true });
+  if (step.status === 'waiting') throw new Error(describeRestore(step));
+  const { doubted = [] } = step;
   for (const { bytes } of doubted.flatMap(({ secrets }) => secrets)) bytes.wipe();
   const wallets = doubted.find(({ backupId }) => backupId === backup)?.walletsToSweep ?? [];
   if (wallets.length === 0) throw new Error('Open this backup in your guardians’ portal.');

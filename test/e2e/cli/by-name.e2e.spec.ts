@@ -75,6 +75,7 @@ describe('the command line with a backup that is locked by a name', () => {
     const { backupId } = await mustSucceed(...enrol, ...state('planter'));
     await matchOn(federation.nodes, await claim(identity, 'victim'), { kind: 'contact', stated: '0712 345678' });
     await untilOutlook('victim', 'ready');
+    expect((await wardkeep(['check-up', ...state('victim')])).json.message).toContain('see wardkeep claim status');
     for (const command of [['claim', 'status'], ['claim', 'recover', '--out', path('doubted')], ['check-up']])
       expect((await wardkeepText([...command, ...state('victim')])).stdout).toContain('DO NOT KEEP USING');
     for (const command of [
@@ -82,7 +83,9 @@ describe('the command line with a backup that is locked by a name', () => {
       ['kit', '--out', path('no-kit')],
     ])
       expect((await wardkeep([...command, ...state('victim')])).json.code).toBe('SEED_DOUBTED');
-    await mustSucceed('answer', 'moved', `--backup=${String(backupId)}`, ...state('victim'));
+    const moved = ['answer', 'moved', `--backup=${String(backupId)}`, ...state('victim')];
+    expect((await wardkeep(moved)).json.code).toBe('NOT_CONFIRMED');
+    expect((await wardkeepText([...moved, '--accept-loss'])).stdout).toContain('NOT PROTECTED');
     expect(await mustSucceed('check-up', ...state('victim'))).not.toHaveProperty('doubted');
   });
 });

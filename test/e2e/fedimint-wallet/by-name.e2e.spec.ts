@@ -4,6 +4,7 @@ import {
   answerDoubt,
   checkIn,
   checkWallets,
+  dropClaim,
   fetchGuardianWarning,
   protectWallet,
   readPolicy,
@@ -16,7 +17,7 @@ import {
 import { systemRng, wordsFromEntropy } from '@wardkeep/crypto/internal';
 import { parseEnvelopeOf, type FedimintWallet, type IdentityInput } from '@wardkeep/protocol/internal';
 import { drop, fedimintInvite } from '@wardkeep/testing';
-import { newIdentity, SharedTime, untilReplicated } from '../support/claims/index.js';
+import { approveOn, newIdentity, SharedTime, untilApproved, untilReplicated } from '../support/claims/index.js';
 import { app, COMMIT, DAY, fails, faulty, memorable, OFFLINE, walletSteps } from '../support/claims/wallets.js';
 import { RunningFederation, waitFor } from '../harness/index.js';
 
@@ -147,6 +148,19 @@ describe('a running wallet', () => {
     expect(await fetchGuardianWarning(device, { wallet: withInvites(two, inviteOf(2, 1)) })).toBeNull();
   });
 
+  it('corrects her number only when she asks, and as her own act', async () => {
+    const { device, wallet, backupId } = await protect();
+    const request = { wallet, contact: '+254 722 000111' };
+    await fails(protectWallet(device, request), 'CHANGE_NOT_CONFIRMED');
+    await fails(protectWallet(device, { wallet, contact: '+254 722', changesContact: true }), 'INPUT_INVALID');
+    await fails(protectWallet(device, { wallet, changesContact: true }), 'INPUT_INVALID');
+    expect((await readPolicy(device, backupId)).plan?.owner.contact).toBe(NUMBER);
+    expect(await protectWallet(device, { ...request, changesContact: true })).toMatchObject({ status: 'updated' });
+    expect((await readPolicy(device, backupId)).plan?.owner.contact).toBe('+254722000111');
+    expect(await versionOf(device)).toEqual({ backupVersion: 1, isUnattended: false });
+    expect(await protectWallet(device, request)).toMatchObject({ status: 'unchanged' });
+  });
+
   it('updates by itself, at most once a week', async () => {
     const { device, wallet } = await protect();
     const [more, most] = [withInvites(wallet, inviteOf(1, 1)), withInvites(wallet, inviteOf(1, 1), inviteOf(1, 2))];
@@ -221,7 +235,7 @@ describe('a restore without words', () => {
       { type: 'restore-unfinished' },
     ]);
     expect(await restoreWallet(device, { app })).toMatchObject(apart);
-    await answerDoubt(device, backupId, 'moved');
+    expect(await answerDoubt(device, backupId, 'moved')).toBe(true);
     expect(await checkWallets(device, [fresh.wallet])).toEqual([]);
     expect(await restoreWallet(device, { app })).toMatchObject({ status: 'stopped', reason: 'finished' });
     expect((await readState(device)).backups).toMatchObject([{ backupVersion: 1, endsAt: expect.any(Number) }, {}]);
@@ -237,7 +251,39 @@ describe('a restore without words', () => {
     expect(doubted.map(({ walletsToSweep }) => walletsToSweep[0]?.mnemonic).sort()).toEqual(
       [hers.wallet.mnemonic, planted.wallet.mnemonic].sort(),
     );
-    for (const { backupId } of doubted) await answerDoubt(device, backupId, 'moved');
+    for (const { backupId } of doubted) expect(await answerDoubt(device, backupId, 'moved')).toBe(false);
     expect(await checkWallets(device, [])).toEqual([]);
+  });
+
+  it.each(['kept', 'dropped'])('lets a late sweep claim again, with the first claim %s', async (fate) => {
+    const { wallet, identity, backupId } = await protect();
+    const device = await approvedDevice(identity);
+    await matchOn(device, { kind: 'contact', stated: NUMBER });
+    const { claimId } = await untilRestored(device);
+    const fresh = await protect({ identity }, device);
+    const findSweep = async (on: ClientContext) =>
+      (await checkWallets(on, [fresh.wallet])).find((each) => each.type === 'sweep-unfinished');
+    const { opensUntil = 0 } = (await findSweep(faulty(device, OFFLINE)))!;
+    const action = { backup: backupId, startsAgain: true };
+    await time.pass(opensUntil - time.clock.now() - 60_000);
+    expect(await restoreWallet(device, { app, ...action })).toMatchObject({ claimId, doubted: [{ backupId }] });
+    await time.pass(120_000);
+    expect(await restoreWallet(device, { app, backup: backupId })).toMatchObject({ reason: 'expired' });
+    if (fate === 'dropped') await dropClaim(device, claimId);
+    expect((await findSweep(device))?.opensUntil).toBe(fate === 'kept' ? opensUntil : undefined);
+
+    const second = await restoreWallet(device, { app, ...action });
+    expect(second).toMatchObject({ status: 'waiting', approvals: 0 });
+    expect(await restoreWallet(device, { app, ...action })).toMatchObject({ claimId: second.claimId });
+    await approveOn(federation.nodes.slice(0, 2), second, identity);
+    await untilApproved(federation, second, [1, 2, 3], 2);
+    await matchOn(device, { kind: 'contact', stated: NUMBER });
+    // Her new backup fits that number too.
+    const only = { wallets: [], fromOtherDevices: 0, doubted: [{ backupId, walletsToSweep: [wallet] }] };
+    expect(await untilRestored(device, fate === 'kept' ? action : {})).toMatchObject(only);
+    expect((await findSweep(device))?.opensUntil).toBeGreaterThan(time.clock.now());
+    expect(await answerDoubt(device, backupId, 'moved')).toBe(true);
+    expect(await checkWallets(device, [fresh.wallet])).toEqual([]);
+    expect(await restoreWallet(device, { app, ...action })).toMatchObject({ status: 'stopped', reason: 'finished' });
   });
 });

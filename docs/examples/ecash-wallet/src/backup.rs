@@ -97,6 +97,9 @@ impl Backup {
     }
 
     /// Moves the money of each doubted backup into this wallet, and closes that backup. Every step is safe to repeat.
+    ///
+    /// A real app saves `wallets_to_sweep` durably, apart from her own wallet, until `answer_doubt`. This one fetches them again,
+    /// which works only until the notice's `opens_until`. Later she needs a new claim: pass `backup` and `starts_again`.
     async fn sweep(&self, wallet: &Wallet) -> Result<()> {
         let home = self.only_federation(&describe(wallet).await.invites).await?;
         let step = self.client.restore_wallet(&RestoreWalletRequest { app: APP.into(), ..Default::default() }).await?;

@@ -1,32 +1,69 @@
 /** Follows a doubted backup from its restore until the user has moved its funds (docs/adr/wallets.md). */
-import type { FedimintWallet } from '@wardkeep/protocol/internal';
+import { parseEnvelopeOf, type FedimintWallet } from '@wardkeep/protocol/internal';
+import type { ClaimStatusReport } from '../claimant/claim-status.js';
+import { changeClaim, getStoredClaim } from '../claimant/claim/claim-session.js';
 import { takeOversOf } from '../claimant/claim/erased-secrets.js';
 import { finishRecovery } from '../claimant/finish-recovery.js';
+import { isRenewed } from '../claimant/recovery/is-renewed.js';
 import { readState, type ClientContext, type DeviceState, type StoredBackup, type StoredClaim } from '../core/index.js';
-import { isDoubted } from '../owner/doubted.js';
+import { isDoubtAnswered, isDoubted } from '../owner/doubted.js';
 import { holdsSeed } from './held-wallet.js';
 import type { WalletNotice } from './notices.js';
 
-const isAnswered = ({ endsAt, isDisowned }: StoredBackup): boolean => endsAt !== undefined || isDisowned === true;
+export const manifestIdOf = ({ manifest }: StoredBackup): string => parseEnvelopeOf(manifest, 'manifest').id;
 
 /** Ends the restore of each doubted backup that has had its `answerDoubt`. Until then, the claim must be able to open it again. */
 export async function finishSwept(context: ClientContext, claim: StoredClaim): Promise<void> {
   const { backups } = await readState(context);
   for (const { backupId, manifestId } of takeOversOf(claim)) {
     const isSaved = claim.attempts.some((each) => each.manifestId === manifestId && each.isSaved);
-    if (!isSaved && backups.some((each) => each.backupId === backupId && isDoubted(each) && isAnswered(each)))
+    if (!isSaved && backups.some((each) => each.backupId === backupId && isDoubtAnswered(each)))
       await finishRecovery(context, { claimId: claim.claimId, backupId, manifestId });
   }
 }
 
+/** Stores until when the claim can open each doubted backup again, so that the notice has that date offline too. */
+export async function noteDeadlines(context: ClientContext, { claimId, items = [] }: ClaimStatusReport): Promise<void> {
+  const dated = (taken: StoredClaim['takeOvers'][number]) => {
+    const opensUntil = items.find(({ backupId }) => backupId === taken.backupId)?.expiresAt;
+    const isNews = taken.doubt !== undefined && opensUntil !== undefined && opensUntil !== taken.opensUntil;
+    return isNews ? { ...taken, opensUntil } : taken;
+  };
+  if ((await getStoredClaim(context, claimId)).takeOvers.some((taken) => dated(taken) !== taken))
+    await changeClaim(context, claimId, (claim) => ({ ...claim, takeOvers: claim.takeOvers.map(dated) }));
+}
+
+/**
+ * The backups that this device has made itself, if the claim is for a sweep. A second claim finds her new seed's backup by the
+ * same number, and guardians doubt that too. Opening it would have her sweep and close the wallet that she uses.
+ */
+export function ownBackupsBesideSweep(
+  { backups }: DeviceState,
+  claim: StoredClaim,
+  report: ClaimStatusReport,
+): string[] {
+  const isTaken = ({ backupId }: StoredBackup): boolean => claim.takeOvers.some((each) => each.backupId === backupId);
+  if (!backups.some((each) => isDoubted(each) && (isTaken(each) || !isDoubtAnswered(each)))) return [];
+  return backups
+    .filter((each) => !isDoubted(each) && !isTaken(each) && isRenewed(each))
+    .filter((each) => report.backups.some(({ manifestId }) => manifestId === manifestIdOf(each)))
+    .map(({ backupId }) => backupId);
+}
+
 /** @param wallets - null for a malformed one */
-export function sweepNotices({ backups }: DeviceState, wallets: readonly (FedimintWallet | null)[]): WalletNotice[] {
+export function sweepNotices(
+  { backups, claims }: DeviceState,
+  wallets: readonly (FedimintWallet | null)[],
+): WalletNotice[] {
   return backups.flatMap((backup): WalletNotice[] => {
     const { federationId, backupId, doubt } = backup;
     if (doubt === undefined) return [];
     const wallet = wallets.findIndex((each) => each !== null && holdsSeed(backup, each));
-    if (wallet >= 0) return [{ type: 'sweep-unfinished', federationId, backupId, doubt, wallet }];
-    return isAnswered(backup) ? [] : [{ type: 'sweep-unfinished', federationId, backupId, doubt }];
+    if (wallet < 0 && isDoubtAnswered(backup)) return [];
+    const { opensUntil } =
+      claims.flatMap(({ takeOvers }) => takeOvers).findLast((each) => each.backupId === backupId) ?? {};
+    const known = { ...(opensUntil !== undefined && { opensUntil }), ...(wallet >= 0 && { wallet }) };
+    return [{ type: 'sweep-unfinished', federationId, backupId, doubt, ...known }];
   });
 }
 

@@ -37,10 +37,17 @@ type BackupNotice =
    */
   | { type: 'overridden'; from: number }
   /**
-   * Someone else may know the seeds of this restored backup. Get them from `restoreWallet`, move their funds, and call `answerDoubt`.
-   * If it has a `wallet`, the app uses such a seed as its own, and must stop.
+   * Someone else may know the seeds of this restored backup. Move their funds, and call `answerDoubt`. If the app has not kept
+   * them, call `restoreWallet` with this id as `backup`, and `startsAgain`. If it has a `wallet`, the app uses such a seed as its
+   * own, and must stop.
    */
-  | { type: 'sweep-unfinished'; doubt: SeedDoubt; wallet?: number }
+  | {
+      type: 'sweep-unfinished';
+      doubt: SeedDoubt;
+      /** Until when her claim returns the seeds again. Later she needs a new claim, with its meetings and its wait. Absent after `dropClaim`. */
+      opensUntil?: number;
+      wallet?: number;
+    }
   /** Her veto was sent, but too few guardians have confirmed it. The claim may go on, so she should call them. */
   | { type: 'veto-pending'; claimId: string }
   /** Someone has reported her death. `checkIn` refutes it. */

@@ -4,7 +4,8 @@ import { claimStatus, type ClaimStatusReport } from '../claimant/claim-status.js
 import { getStoredClaim } from '../claimant/claim/claim-session.js';
 import { recoverReviewed, type Recovered } from '../claimant/recover.js';
 import { restoreBackups, type RestoreBackupsInput } from '../claimant/restore-backups.js';
-import type { ClientContext } from '../core/index.js';
+import { readState, type ClientContext } from '../core/index.js';
+import { ownBackupsBesideSweep } from './doubted-backups.js';
 import { isInviteNote } from './held-wallet.js';
 import { appsIn, countRemaining, leftBackups } from './other-apps.js';
 import { readWallets } from './read-wallets.js';
@@ -59,7 +60,8 @@ export async function openWallets(
       },
     });
   const status = () => claimStatus(context, claimId);
-  const input = { backup: first, open, status, except: leftBackups(claim, before) };
+  const own = ownBackupsBesideSweep(await readState(context), claim, before);
+  const input = { backup: first, open, status, except: [...leftBackups(claim, before), ...own] };
   const isDoubted = versionsOf(before, first).some(({ doubt }) => doubt !== undefined);
   const result = await (isDoubted ? openDoubted(input, before) : restoreBackups(input));
   const opened: Recovered[] = [];
@@ -91,7 +93,9 @@ export async function openWallets(
     ),
     others: trusted.flatMap(({ item, secrets }) => (secrets.length === 0 ? [] : [{ ...item, secrets }])),
     remaining: report && countRemaining(await getStoredClaim(context, claimId), report, shown),
-    fromOtherDevices: report?.items?.filter((item) => item.isOfOtherKey && item.deletedAt === undefined).length ?? null,
+    fromOtherDevices:
+      report?.items?.filter((item) => item.isOfOtherKey && item.deletedAt === undefined && !own.includes(item.backupId))
+        .length ?? null,
     ...(stopped && { error: stopped.error }),
   };
 }

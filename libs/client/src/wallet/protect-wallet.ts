@@ -37,7 +37,7 @@ import { findHeld, findWalletBackup, hasRecoveryPath, holdsSeed } from './held-w
 import { inTurn } from './in-turn.js';
 import { fetchWalletBackup, formerSettings, requireConsent } from './kept-backup.js';
 import type { ProtectedWallet, ProtectWalletRequest } from './protection.js';
-import { withContact } from './owner-contact.js';
+import { correctContact, withContact } from './owner-contact.js';
 import { requireQuiet, updateByName } from './update-by-name.js';
 import { renewedElsewhere, updateWallet, wouldLose } from './update-wallet.js';
 import { hasNameLock } from '../owner/version-locks.js';
@@ -63,7 +63,8 @@ import { lacksSpare } from '../owner/enrolment/spare.js';
  * @throws WrongMemorableError with the rehearsals left; InputError MEMORABLE_MISSING, MEMORABLE_UNCONFIRMED,
  *   PHRASE_UNCONFIRMED; CONDITIONS_UNCONFIRMED after a restore, until `chooseConditions`
  * @throws ClaimOpenError until she has answered each open claim
- * @throws InputError INVITES_DROPPED; CHANGE_NOT_CONFIRMED if the backup could lose anything else; INPUT_INVALID
+ * @throws InputError INVITES_DROPPED; CHANGE_NOT_CONFIRMED if the backup could lose anything else, or has another `contact`
+ *   and the request lacks `changesContact`; INPUT_INVALID
  * @throws RefusedError OWNER_KEY_REPLACED; InputError BACKUP_DELETED, BACKUP_NOT_FOUND: see `insteadOf`
  * @throws RefusedError OWNER_KEY_OVERRIDDEN if this device's key is reported stolen; nothing has changed. See `mayMakeNewKey`
  * @throws ProtocolError FEDIMINT_WALLET_INVALID; as `joinAndEnrol` and `rehearse`
@@ -129,11 +130,18 @@ async function protect(
   }
   if (found.isReplaced) throw renewedElsewhere();
   if (found.hasConditionsToChoose) throw conditionsUnconfirmed();
-  const { held } = found;
-  requireSameLock(held.version, request);
+  requireSameLock(found.held.version, request);
+  // This comes first, because an update may be put off for a week.
+  const isCorrected = await correctContact(context, found.held.version, request);
+  const held = (isCorrected ? findWalletBackup(await readState(context), request.wallet) : null) ?? found.held;
   const update = hasNameLock(held.version) ? updateByName : updateWallet;
   const { backupId, backupVersion } = (await update(context, held, request, secret)) ?? held.version;
-  const status = before === undefined ? 'enrolled' : backupVersion === before.backupVersion ? 'unchanged' : 'updated';
+  const status =
+    before === undefined
+      ? 'enrolled'
+      : backupVersion === before.backupVersion && !isCorrected
+        ? 'unchanged'
+        : 'updated';
   return { status, federationId: held.version.federationId, backupId, backupVersion };
 }
 
@@ -177,7 +185,18 @@ async function enrolWallet(
   secret: BackupSecret,
   former: StoredBackup | undefined,
 ): Promise<ProtectedWallet> {
-  const { wallet, invite, lock, otherSecrets = [], phrase, mayDropInvites, insteadOf, consent, ...settings } = request;
+  const {
+    wallet,
+    invite,
+    lock,
+    otherSecrets = [],
+    phrase,
+    mayDropInvites,
+    insteadOf,
+    consent,
+    changesContact,
+    ...settings
+  } = request;
   const memorable = lock === 'name' ? undefined : request.memorable;
   // `enrol` takes null, which a cancelled prompt returns, for a will.
   if (typeof memorable !== 'string' && lock !== 'name')

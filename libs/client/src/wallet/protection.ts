@@ -8,7 +8,7 @@ type Settings = Pick<
   'label' | 'mail' | 'language' | 'policy' | 'plan' | 'inheritance' | 'minReceipts' | 'withoutSpare'
 >;
 
-/** Input to `protectWallet`. Only a first backup uses `invite`, `label`, `contact`, `mail`, `language`, `policy`, `plan` and `inheritance`. */
+/** Input to `protectWallet`. Only a first backup uses `invite`, `label`, `mail`, `language`, `policy`, `plan` and `inheritance`. */
 export interface ProtectWalletRequest extends Settings {
   /** With invites for every federation that it has joined, and for every guardian that it can name. */
   readonly wallet: FedimintWallet;
@@ -21,9 +21,14 @@ export interface ProtectWalletRequest extends Settings {
   readonly lock?: 'name' | undefined;
   /**
    * Her phone number as she types it, or her mail address. Guardians warn her there, and she states it when she claims a
-   * backup that is locked by her name.
+   * backup that is locked by her name. A later call that gives another needs `changesContact`.
    */
   readonly contact?: string | undefined;
+  /**
+   * The user has just asked to replace her number or address with `contact`, in all her backups on this device. That is a sign
+   * of life, so never set it in a call that she has not asked for.
+   */
+  readonly changesContact?: boolean | undefined;
   /** Two letters such as `KE`, for a number without its country code. Defaults to the country of the guardians' numbers. */
   readonly country?: string | undefined;
   /**

@@ -29,7 +29,10 @@ export interface RestoreWalletRequest
   readonly memorable?: string | undefined;
   /** The user agrees that this app takes over `backup`, which an earlier call returned with `isOfOtherApp`. */
   readonly takesOver?: boolean | undefined;
-  /** Opens a new claim if the restore has `stopped`. */
+  /**
+   * Opens a new claim if the restore has `stopped`. If `backup` is the id in a `sweep-unfinished` notice, that claim is under the
+   * backup's stored name, and is also opened after `dropClaim`.
+   */
   readonly startsAgain?: boolean | undefined;
 }
 
@@ -65,7 +68,8 @@ export interface RestoredWallet extends OpenedItem, Pick<FedimintWallet, 'mnemon
 
 /**
  * An opened backup whose seeds someone else may have chosen, and may know. Never save them as her wallet, and never receive money
- * with them. Back up a new seed, move the funds there, and call `answerDoubt`. Until then, each restore returns it again.
+ * with them. Keep them durably, apart from her wallets. Back up a new seed, move the funds there, and call `answerDoubt`. Until
+ * then each restore returns it again, but only until the claim expires.
  */
 export interface DoubtedBackup extends OpenedItem {
   readonly backupId: BackupId;

@@ -15,14 +15,17 @@ import {
   rejectionsWith,
   TooFewGuardiansError,
   type ClientContext,
+  type StoredBackup,
   type StoredClaim,
 } from '../core/index.js';
 import { join } from '../federation/join.js';
+import { isDoubtAnswered, isDoubted } from '../owner/doubted.js';
 import { isSamePerson } from '../owner/life-events/same-person.js';
-import { finishSwept } from './doubted-backups.js';
+import { finishSwept, manifestIdOf, noteDeadlines, ownBackupsBesideSweep } from './doubted-backups.js';
 import { inTurn } from './in-turn.js';
 import { needsWords, openWallets } from './open-wallets.js';
 import { leftBackups } from './other-apps.js';
+import { codeOf } from './pending-work.js';
 import type { RestoreStep, RestoreWalletRequest, WalletRestore } from './restoration.js';
 import { restoreStepOf } from './restore-step.js';
 
@@ -33,7 +36,7 @@ import { restoreStepOf } from './restore-step.js';
  * app's, and another app's only with `takesOver`. A backup that may be a planter's or a thief's is returned apart, as `doubted`.
  *
  * It returns a wallet again until `checkWallets` is given that wallet or `finishRecovery` is called, so nothing is lost
- * if the app dies before it has saved the mnemonic.
+ * if the app dies before it has saved the mnemonic. That lasts until the claim expires, 30 days after its wait.
  *
  * @example
  * ```ts
@@ -50,18 +53,38 @@ export async function restoreWallet(context: ClientContext, request: RestoreWall
   if (request.takesOver === true && request.backup === undefined)
     throw new InputError('INPUT_INVALID', 'takesOver needs the backup that the user agreed to');
   return inTurn(context.store, async () => {
-    const { claim, step, report } = await continueClaim(context, request);
+    const doubted = await findDoubted(context, request);
+    const { claim, step, report } = await continueClaim(context, request, doubted);
     const { claimId } = claim;
     const shown = {
       claimId,
       words: verificationWords(claimId),
       ...(report?.hasUnmatched && { hasUnmatched: true as const }),
     };
-    const { memorable, backup = step.status === 'ready' ? step.backups[0]?.manifestId : undefined } = request;
+    const named = doubted === undefined ? request.backup : manifestIdOf(doubted);
+    const backup = named ?? (step.status === 'ready' ? step.backups[0]?.manifestId : undefined);
     if (!('backups' in step) || !report || backup === undefined) return { ...shown, ...step };
-    if (typeof memorable !== 'string' && needsWords(report, backup)) return { ...shown, ...step };
-    return { ...shown, ...(await openWallets(context, { ...request, claimId }, backup, report)) };
+    if (typeof request.memorable !== 'string' && needsWords(report, backup)) return { ...shown, ...step };
+    const restored = await openWallets(context, { ...request, claimId }, backup, report);
+    // A busy store must not cost her the secrets, and `checkWallets` tries again.
+    await noteDeadlines(context, report).catch(codeOf);
+    return { ...shown, ...restored };
   });
+}
+
+/** The doubted backup of this device, if the request names nothing else. It then stands for the name and the guardians. */
+async function findDoubted(context: ClientContext, { backup, claimId, identity, invite }: RestoreWalletRequest) {
+  if ((claimId ?? identity ?? invite) !== undefined) return undefined;
+  return (await readState(context)).backups.find((each) => each.backupId === backup && isDoubted(each));
+}
+
+/** Whether only a new claim can bring a doubted backup's seeds back. A disputed claim needs its override instead. */
+function isOverFor(doubted: StoredBackup, { step, report }: Position): boolean {
+  if (isDoubtAnswered(doubted)) return false;
+  if (step.status === 'stopped') return step.isDisputed !== true;
+  return (report?.unavailable ?? []).some(
+    ({ backupId, reason }) => backupId === doubted.backupId && reason === 'expired',
+  );
 }
 
 interface Position {
@@ -73,17 +96,22 @@ interface Position {
 async function continueClaim(
   context: ClientContext,
   request: RestoreWalletRequest,
+  doubted: StoredBackup | undefined,
 ): Promise<Position & { claim: StoredClaim }> {
-  const old = await findClaim(context, request);
+  const old = await findClaim(context, request, doubted);
+  const startsAgain = request.startsAgain === true;
+  const isOver = (position: Position): boolean =>
+    doubted === undefined ? position.step.status === 'stopped' : isOverFor(doubted, position);
   const found = old === undefined ? null : await fetchStep(context, old, request);
-  if (old !== undefined && found !== null && !(found.step.status === 'stopped' && request.startsAgain === true))
-    return { claim: old, ...found };
+  if (old !== undefined && found !== null && !(startsAgain && isOver(found))) return { claim: old, ...found };
   const { invite, admissionCode, contact = old?.sent?.contact ?? '' } = request;
-  const identity = request.identity ?? (old?.sent && identityInputOf(old.sent.identity));
+  const isUnswept = doubted !== undefined && !isDoubtAnswered(doubted);
+  const stored = old?.sent?.identity ?? (startsAgain && isUnswept ? doubted.identity : undefined);
+  const identity = request.identity ?? (stored && identityInputOf(stored));
   if (identity === undefined || (old === undefined && request.claimId !== undefined))
     throw new InputError('NOT_CLAIMED', 'this device has no such restore: give an invite and an identity to start one');
   const { federationId } = await (invite === undefined
-    ? openFederation(context, old?.federationId)
+    ? openFederation(context, (old ?? doubted)?.federationId)
     : join(context, inviteCodeOf(invite)));
   const input = { federationId, identity, contact, ...(admissionCode !== undefined && { admissionCode }) };
   const { claimId } = await openClaim(context, input);
@@ -97,8 +125,11 @@ async function continueClaim(
 }
 
 /** The latest recovery claim that fits the request. */
-async function findClaim(context: ClientContext, { claimId, invite, identity }: RestoreWalletRequest) {
-  const federationId = invite === undefined ? null : encodeBase64url(parseInvite(inviteCodeOf(invite)).federationId);
+async function findClaim(context: ClientContext, request: RestoreWalletRequest, doubted: StoredBackup | undefined) {
+  const { claimId, invite } = request;
+  const identity = request.identity ?? doubted?.identity;
+  const federationId =
+    invite === undefined ? doubted?.federationId : encodeBase64url(parseInvite(inviteCodeOf(invite)).federationId);
   return (await readState(context)).claims.findLast(
     (each) =>
       isRecovery(each) &&
@@ -117,11 +148,9 @@ async function fetchStep(
   try {
     await finishSwept(context, claim);
     const report = await claimStatus(context, claim.claimId);
+    const left = [...leftBackups(claim, report), ...ownBackupsBesideSweep(await readState(context), claim, report)];
     // She may change her mind about a backup that she has left.
-    return {
-      report,
-      step: restoreStepOf(report, takesOver === true ? [] : leftBackups(claim, report)),
-    };
+    return { report, step: restoreStepOf(report, takesOver === true ? [] : left) };
   } catch (error) {
     const { size } = (await openFederation(context, claim.federationId)).config;
     const isUnknown =

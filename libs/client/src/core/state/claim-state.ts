@@ -48,6 +48,8 @@ const takeOverState = z.strictObject({
   contents: contentsState.optional(),
   /** The doubt about the opened version. The backup gets it when the take-over is confirmed. */
   doubt: z.enum(SEED_DOUBTS).optional(),
+  /** With a doubt: until when the claim can open that version again, as guardians last reported. */
+  opensUntil: timestampField.optional(),
 });
 
 /** An encrypted evidence document. */
