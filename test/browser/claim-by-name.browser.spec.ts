@@ -1,7 +1,7 @@
 // @tier full
 /** Guardians match claims to backups that are locked by a name, and claimants open them without words. */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { type ClientContext, enrol, renew } from '@wardkeep/client/internal';
+import { type ClientContext, enrol, previewRenewal, renew } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { type IdentityInput, kitIdOf } from '@wardkeep/protocol/internal';
 import type { Browser, Page } from 'playwright-core';
@@ -145,7 +145,7 @@ describe('a member who enrolled and lost her phone today', () => {
     await hold(admin, 'Hold to approve and match');
     await stepUpIfAsked(admin, admin.getByText('That was not enrolled'));
     await reviewer.look(admin, 'by-name-misfit');
-    expect(await admin.getByLabel('Number or email').inputValue()).toBe('0712 000111');
+    expect(await admin.getByRole('textbox', { name: 'Number or email' }).inputValue()).toBe('0712 000111');
     expect(await admin.getByRole('radio', { name: /^After / }).isChecked()).toBe(true);
     expect((await caseOn(federation, 1, claimId)).ownDecision).toBeNull();
   });
@@ -160,6 +160,7 @@ describe('a member who enrolled and lost her phone today', () => {
 
   it('tells her that a backup awaits its match', async () => {
     await untilTitle(page, 'Your guardians need one more thing');
+    await expectText(page, 'It stays closed until enough of them confirm it');
     await reviewer.look(page, 'by-name-unmatched');
   });
 
@@ -221,7 +222,8 @@ describe('a member whom guardians match later, on her number alone', () => {
 
 it('shows a version from after the loss, and leads to the override', async () => {
   const { device, backupId } = robbed;
-  await renew(device, { backupId, identity: ROBBED, lock: 'name', secrets: secretsOf(OTHER_SEED) });
+  const his = { backupId, identity: ROBBED, lock: 'name', secrets: secretsOf(OTHER_SEED) } as const;
+  await renew(device, { ...his, consent: (await previewRenewal(device, his)).consent });
   await showCase((await claimAs(federation, ROBBED)).claimId);
   await fillApproval(admin, ROBBED);
   await fillGrounds(admin, { kit: kitIdOf(backupId).toLowerCase(), lost: daysAgo(3) as `${number}-${string}` });
