@@ -64,12 +64,14 @@ pub enum ClaimKind {
 #[non_exhaustive]
 #[serde(rename_all = "kebab-case")]
 pub enum SeedDoubt {
-    /// It was saved after she lost her phone.
+    /// It was saved after she lost her phone. Guardians can bring back a version from before that.
     AfterLoss,
     /// Guardians matched it only on a number or an address, which a planter can enrol too.
     ContactOnly,
     /// Backups of several owner keys fit the claimant.
     SeveralKeys,
+    /// An earlier recovery took it over and did not renew it, as apps do when they doubt a seed.
+    Unrenewed,
 }
 
 /// What an item lacks after a change to another item of its owner.
@@ -373,8 +375,9 @@ pub enum WalletNotice {
         /// The Wardkeep federation, not a Fedimint one.
         federation_id: String,
     },
-    /// Someone else may know the seeds of this restored backup. Get them from `restore_wallet`, move their funds,
-    /// and call `answer_doubt`. If it has a `wallet`, the app uses such a seed as its own, and must stop.
+    /// Someone else may know the seeds of this restored backup. Move their funds, and call `answer_doubt`. If the
+    /// app has not kept them, call `restore_wallet` with this id as `backup`, and `starts_again`. If it has a
+    /// `wallet`, the app uses such a seed as its own, and must stop.
     #[non_exhaustive]
     SweepUnfinished {
         /// Identifies the backup or will, in all its versions.
@@ -383,6 +386,10 @@ pub enum WalletNotice {
         doubt: SeedDoubt,
         /// The Wardkeep federation, not a Fedimint one.
         federation_id: String,
+        /// Until when her claim returns the seeds again. Later she needs a new claim, with its meetings and its wait.
+        /// Absent after `drop_claim`.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        opens_until: Option<u64>,
         /// The position of the wallet among those given to `check_wallets`.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         wallet: Option<usize>,

@@ -7,13 +7,16 @@ impl Client {
     /// Records the owner's answer about a backup that `recover` returned with a `doubt`. Enrol her new seed with
     /// `enrol` first: it needs no invite. The call can be repeated.
     ///
+    /// Returns whether this device has enrolled a new backup for her. If not, tell her that her new wallet is not
+    /// protected here.
+    ///
     /// # Errors
     ///
     /// Besides [those of every call](Client#errors), these are likely:
     ///
     /// - [`ErrorCode::InputInvalid`]: An argument is invalid.
     /// - [`ErrorCode::NotEnrolled`]: The device has no such backup, owner key or pending enrolment.
-    pub async fn answer_doubt(&self, backup_id: &str, answer: &DoubtAnswer) -> Result<(), Error> {
+    pub async fn answer_doubt(&self, backup_id: &str, answer: &DoubtAnswer) -> Result<bool, Error> {
         self.call("answerDoubt", (backup_id, answer,)).await
     }
 

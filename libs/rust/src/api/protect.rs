@@ -208,16 +208,20 @@ pub struct RecoveryPolicy {
     pub heirs: Option<bool>,
 }
 
-/// Input to `protect_wallet`. Only a first backup uses `invite`, `label`, `contact`, `mail`, `language`,
-/// `policy`, `plan` and `inheritance`.
+/// Input to `protect_wallet`. Only a first backup uses `invite`, `label`, `mail`, `language`, `policy`, `plan`
+/// and `inheritance`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct ProtectWalletRequest {
+    /// The user has just asked to replace her number or address with `contact`, in all her backups on this device.
+    /// That is a sign of life, so never set it in a call that she has not asked for.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub changes_contact: bool,
     /// From the `fetch_guardian_warning` to which the user has just agreed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub consent: Option<Secret>,
     /// Her phone number as she types it, or her mail address. Guardians warn her there, and she states it when she
-    /// claims a backup that is locked by her name.
+    /// claims a backup that is locked by her name. A later call that gives another needs `changes_contact`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub contact: Option<String>,
     /// Two letters such as `KE`, for a number without its country code. Defaults to the country of the guardians'

@@ -122,8 +122,8 @@ impl Client {
     }
 
     /// Lists the conditions among which the owner of a recovered backup or will must choose: those that an
-    /// override covers, those that changed since 30 days before her claim, and the ones before them. Each is
-    /// reported by t guardians.
+    /// override covers, those that changed since her loss or since 30 days before her claim, and the ones before
+    /// them. Each is reported by t guardians.
     ///
     /// Returns oldest first; empty if there is nothing to choose.
     ///
@@ -265,7 +265,8 @@ pub struct OfferedConditions {
     /// Set if they were saved together with the version that this device has taken over.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_of_version: bool,
-    /// Whether an override covers them. Its date can be too early, so they may still be hers.
+    /// Whether they date from after a reported theft or loss. That date can be too early, so they may still be
+    /// hers.
     pub is_void: bool,
     /// Time of signing, in milliseconds since 1970.
     pub issued_at: u64,

@@ -11,7 +11,8 @@ impl Client {
     /// that may be a planter's or a thief's is returned apart, as `doubted`.
     ///
     /// It returns a wallet again until `check_wallets` is given that wallet or `finish_recovery` is called, so
-    /// nothing is lost if the app dies before it has saved the mnemonic.
+    /// nothing is lost if the app dies before it has saved the mnemonic. That lasts until the claim expires, 30
+    /// days after its wait.
     ///
     /// # Errors
     ///
@@ -69,7 +70,8 @@ pub struct RestoreWalletRequest {
     /// Defaults to the newest claim of this device.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub claim_id: Option<String>,
-    /// The `id` that the user has picked from `ownership.conditions`. Void or recently changed conditions need it.
+    /// The `id` that the user has picked from `ownership.conditions`. Conditions that a thief may have changed
+    /// need it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub conditions: Option<String>,
     /// Contact details, visible only to guardians.
@@ -87,7 +89,8 @@ pub struct RestoreWalletRequest {
     /// As typed. It is used only once the restore is `ready`, and a backup that is locked by her name needs none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub memorable: Option<Secret>,
-    /// Opens a new claim if the restore has `stopped`.
+    /// Opens a new claim if the restore has `stopped`. If `backup` is the id in a `sweep-unfinished` notice, that
+    /// claim is under the backup's stored name, and is also opened after `drop_claim`.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub starts_again: bool,
     /// The user agrees that this app takes over `backup`, which an earlier call returned with `is_of_other_app`.
@@ -171,6 +174,10 @@ pub struct ClaimedBackupStatus {
     pub doubt: Option<SeedDoubt>,
     /// How often the memorable information may still be tried.
     pub guesses_left: u64,
+    /// Set if it replaced a version from before the phone was lost. Tell the user that guardians can bring that
+    /// one back.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub has_earlier: bool,
     /// Set if an override covers that deletion. A thief may have signed it, or the owner herself.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_deletion_void: bool,
@@ -270,8 +277,9 @@ pub struct WalletToSweep {
 }
 
 /// An opened backup whose seeds someone else may have chosen, and may know. Never save them as her wallet, and
-/// never receive money with them. Back up a new seed, move the funds there, and call `answer_doubt`. Until
-/// then, each restore returns it again.
+/// never receive money with them. Keep them durably, apart from her wallets. Back up a new seed, move the
+/// funds there, and call `answer_doubt`. Until then each restore returns it again, but only until the claim
+/// expires.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 #[serde(rename_all = "camelCase")]
@@ -280,7 +288,7 @@ pub struct DoubtedBackup {
     pub backup_id: String,
     /// Identifies the claim.
     pub claim_id: String,
-    /// Void or recently changed conditions, none of which was signed again. Show them, and restore this `backup`
+    /// Conditions that may be a thief's, none of which was signed again. Show them, and restore this `backup`
     /// again with the `id` of hers as `conditions`. If it has several versions, restore hers with `is_own_version`
     /// first.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -316,7 +324,7 @@ pub struct OtherItem {
     pub backup_id: String,
     /// Identifies the claim.
     pub claim_id: String,
-    /// Void or recently changed conditions, none of which was signed again. Show them, and restore this `backup`
+    /// Conditions that may be a thief's, none of which was signed again. Show them, and restore this `backup`
     /// again with the `id` of hers as `conditions`. If it has several versions, restore hers with `is_own_version`
     /// first.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -350,7 +358,7 @@ pub struct RestoredWallet {
     pub backup_id: String,
     /// Identifies the claim.
     pub claim_id: String,
-    /// Void or recently changed conditions, none of which was signed again. Show them, and restore this `backup`
+    /// Conditions that may be a thief's, none of which was signed again. Show them, and restore this `backup`
     /// again with the `id` of hers as `conditions`. If it has several versions, restore hers with `is_own_version`
     /// first.
     #[serde(default, skip_serializing_if = "Option::is_none")]
