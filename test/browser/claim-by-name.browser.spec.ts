@@ -211,7 +211,8 @@ describe('a member whom guardians match later, on her number alone', () => {
     await page.getByRole('link', { name: /to a new wallet/ }).click();
     await followLink(page, 'Protect my new seed');
     await reviewer.look(page, 'by-name-new-seed');
-    expect(await page.getByLabel(/^Invite code/).count()).toBe(0);
+    await page.getByRole('button', { name: /^Valley mint, for Ruth/ }).click();
+    await expect(page.getByRole('textbox', { name: 'Wallet seed' })).toBeVisible();
     await goToPath(page, '/backups');
     await hold(page, 'I have moved it all');
     await page.getByRole('link', { name: 'Protect my new seed' }).waitFor({ state: 'hidden' });
