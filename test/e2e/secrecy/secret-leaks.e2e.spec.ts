@@ -20,6 +20,8 @@ const isAllowedLocation = ({ name }: { readonly name: string }, place: Place): b
   if (owner !== null) return place.name.includes(`/${String(owner[1])}/`);
   // The token goes to every guardian when the first backup is staged, and stays with the device that was given it.
   if (name.startsWith('invite')) return /\/phone\/|^request POST \/v1\/enrolments\/stage/.test(place.name);
+  // A device keeps the name on the slip that it was given.
+  if (name === 'identity' && place.name.includes('/phone/')) return true;
   // A claimant's device shows what guardians were sent.
   return ['lookup id', 'identity', 'contact'].includes(name) && place.name.includes('/laptop/');
 };
