@@ -6,10 +6,10 @@ import type { FrozenMembers, FrozenOwner } from './release-set.js';
 
 /** @param getFrozen - A federation whose guardians are all running. */
 export function testMembers({ enrolled, invited }: FrozenMembers, getFrozen: () => FrozenFederation): void {
-  const enrol = ({ identity, memorable, secrets }: FrozenOwner, state: string) => {
+  const enrol = ({ identity, memorable, secrets }: FrozenOwner, state: string, ...more: string[]) => {
     const { cli } = getFrozen();
     const who = ['--identity-file', cli.file(identity), '--memorable-file', cli.file(memorable)];
-    return cli.attempt('enrol', ...who, ...cli.secretOptions(secrets), '--state', state);
+    return cli.attempt('enrol', ...who, ...cli.secretOptions(secrets), '--state', state, ...more);
   };
 
   it('lists its members, and who is protected', async () => {
@@ -21,7 +21,8 @@ export function testMembers({ enrolled, invited }: FrozenMembers, getFrozen: () 
 
   it("keeps a member's key to her name, and admits another with her printed slip", async () => {
     const frozen = getFrozen();
-    expect(await enrol(invited, frozen.path('cli/member'))).toMatchObject({ code: 'INVITE_OTHER_NAME' });
+    const asAnother = await enrol(invited, frozen.path('cli/member'), '--accept-loss');
+    expect(asAnother).toMatchObject({ code: 'INVITE_OTHER_NAME' });
     const state = frozen.cli.newPath();
     await frozen.cli.run('join', invited.slip, '--state', state);
     expect(await enrol(invited, state)).toMatchObject({ backupVersion: 1 });
