@@ -55,8 +55,9 @@ describe('when an import has a federation that the device knows', () => {
   it('learns a signed home and a signed address', () => {
     const home = votes(founding, [2, 3], 3, 'https://new.example');
     const { text } = announceUrls(guardianAt(founding, 1).signing, ['https://one.example'], later);
-    expect(merged({ home, announcements: [text] })).toEqual({
-      ...{ ...own, home, formerHomes: ['https://app.example'] },
+    const entry = merged({ home, announcements: [text] });
+    expect({ ...entry, home: entry?.home?.toSorted() }).toEqual({
+      ...{ ...own, home: home.toSorted(), formerHomes: ['https://app.example'] },
       announcements: [text, ...own.announcements.slice(1)],
     });
   });
