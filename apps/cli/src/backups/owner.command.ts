@@ -56,11 +56,9 @@ export function addOwnBackupCommands(program: Command, session: Session): void {
     async run(call) {
       const { enrolments, found, unrestored, state } = await withDevice(call, call.options.state, async (context) => {
         const attempts = await finishEnrolments(context);
-        const { backups, enrolments: pending, claims, joins } = await readState(context);
-        if (backups.length + pending.length === 0 && claims.length + joins.length > 0)
-          throw new CliError('USAGE', 'this folder has a claim, but no backup to check: see wardkeep claim status');
         // The check-up is about to fail for lack of a backup, and would not say why there is none.
-        if (backups.length === 0) for (const line of enrolmentLines(attempts)) call.terminal.err(`${line}\n`);
+        if ((await readState(context)).backups.length === 0)
+          for (const line of enrolmentLines(attempts)) call.terminal.err(`${line}\n`);
         return {
           enrolments: attempts,
           found: await checkUp(context),
