@@ -29,7 +29,7 @@ export interface ProtectWalletRequest extends Settings {
    * of life, so never set it in a call that she has not asked for.
    */
   readonly changesContact?: boolean | undefined;
-  /** Two letters such as `KE`, for a number without its country code. Defaults to the country of the guardians' numbers. */
+  /** Two letters such as `KE`, for a number without its country code. Defaults to the country of the guardians' numbers, if they share one. */
   readonly country?: string | undefined;
   /**
    * Says that this app generated the mnemonic on this device, and that it has served no federation but the one in `wallet`,

@@ -46,7 +46,13 @@ describe('phone numbers', () => {
     expect(findNumbersToDial(text)).toEqual(numbers);
   });
 
-  it('takes a country from the first number that names one', () => {
+  it('takes no country from numbers in several, unless an earlier group names one', () => {
+    const mixed = ['+254 712 345678', '+255 712 345678'];
+    expect([findPhoneCountry(mixed), findPhoneCountry([mixed.join(', ')])]).toEqual([null, null]);
+    expect(findPhoneCountry(['0712 345678'], ['+256 712 345678'], mixed)).toBe('UG');
+  });
+
+  it('takes a country from the numbers that name one', () => {
     expect(findPhoneCountry(['ada@example.org', '044 555 01 01', 'call +254 712 345678'])).toBe('KE');
     expect(findPhoneCountry(['ada@example.org'])).toBeNull();
   });

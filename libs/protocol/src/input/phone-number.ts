@@ -49,10 +49,18 @@ export function findNumbersToDial(text: string): string[] {
   return [...new Set(runs.map((run) => run.replace(/[^+\d]/g, '')))].filter(({ length }) => length >= 7);
 }
 
-/** The country of the first number with a country code in any of the texts, such as the guardians' contact details. */
-export function findPhoneCountry(texts: readonly string[]): string | null {
-  const numbers = texts.flatMap((text) => findPhoneNumbersInText(plain(text)));
-  return numbers.find(({ number }) => number.country !== undefined)?.number.country ?? null;
+const countriesIn = (texts: readonly string[]): Set<string> =>
+  new Set(texts.flatMap((text) => findPhoneNumbersInText(plain(text))).flatMap(({ number }) => number.country ?? []));
+
+/**
+ * The country in which to read a number that lacks its country code. The same digits are often valid in a neighbouring
+ * country, so numbers in several countries suggest none.
+ *
+ * @param groups - texts such as the guardians' contact details; the first group with a country code decides
+ */
+export function findPhoneCountry(...groups: readonly (readonly string[])[]): string | null {
+  const [country = null, ...others] = groups.map(countriesIn).find(({ size }) => size > 0) ?? [];
+  return others.length === 0 ? country : null;
 }
 
 /** Whether someone has stated a known number, with its country code or as it is dialled in its own country. */

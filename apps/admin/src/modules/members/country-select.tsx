@@ -4,12 +4,13 @@ import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useFederation } from '../../api/queries.js';
 
-/** The country of this guardian's own number, or else of another guardian's. */
+/** The country of this guardian's own number, or else the one that the other guardians' numbers share. */
 export function useGuardiansCountry(): string | undefined {
   const guardians = useFederation().data?.config?.guardians;
   return useMemo(() => {
     const all = guardians ?? [];
-    return findPhoneCountry([...all.filter(({ self }) => self), ...all].map(({ contact }) => contact)) ?? undefined;
+    const groups = [all.filter(({ self }) => self), all].map((group) => group.map(({ contact }) => contact));
+    return findPhoneCountry(...groups) ?? undefined;
   }, [guardians]);
 }
 

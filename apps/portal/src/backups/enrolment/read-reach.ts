@@ -23,13 +23,6 @@ export const hasDigit = (text: string): boolean => /\d/.test(toAsciiDigits(text)
 export const reachText = ({ contact, mail }: Reach): string =>
   [contact, contact.includes(mail) ? '' : mail].filter((part) => part !== '').join(', ');
 
-/** Guardians in several countries say nothing about hers, and neither does the browser's language. */
-function findCountry(nearby: ReachContext['nearby'], numbers: typeof PhoneNumbers): string | null {
-  const countriesOf = (texts: readonly string[]) => new Set(texts.flatMap((t) => numbers.findPhoneCountry([t]) ?? []));
-  const [country = null, ...others] = nearby.map(countriesOf).find(({ size }) => size > 0) ?? [];
-  return others.length === 0 ? country : null;
-}
-
 export function readReach(text: string, { kept, nearby, numbers }: ReachContext): Reach | ReachFault {
   const keeps = kept !== '' && text.startsWith(kept) && /^\s*($|[,;/])/.test(text.slice(kept.length));
   const words = (keeps ? text.slice(kept.length) : text).split(SEPARATOR).map((part) => part.split(/\s+/));
@@ -50,7 +43,7 @@ export function readReach(text: string, { kept, nearby, numbers }: ReachContext)
   if (typed.length === 0) return { contact: keeps ? kept : '', mail };
   if (typed.some((part) => !hasDigit(part))) return 'mail';
   if (numbers === undefined) return 'loading';
-  const country = findCountry(nearby, numbers);
+  const country = numbers.findPhoneCountry(...nearby);
   const read = typed.map((part) => numbers.parsePhoneNumber(part, country));
   const wrong = typed.find((_, at) => read[at] === null);
   if (wrong !== undefined) return country === null && !wrong.includes('+') ? 'country' : 'number';
