@@ -48,6 +48,8 @@ export interface ClaimantFacts {
   readonly voidedBy?: VoidingCause | undefined;
   /** Whether the claim can only reach older versions, which open to new claims alone. */
   readonly needsNewClaim?: boolean;
+  /** Whether a recovery can open no backup, because the one matched to it is deleted or renamed. */
+  readonly isGone?: boolean;
   /** From `hasUnmatched`. */
   readonly hasUnmatched?: boolean;
   /** From when a new claim would not need the sentence that the owner has dropped; null if she has dropped none. */

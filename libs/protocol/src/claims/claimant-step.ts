@@ -200,12 +200,13 @@ function approvalStep({ approvals: count, approvalsNeeded: total, expiresAt: dat
   return { ...step('approval', { count, total, date }), key: 'admitted' };
 }
 
-function uncertifiedStep({ items, delayEndsAt, hasUnmatched, expiresAt }: ClaimantFacts, now: number): ClaimantStep {
+function uncertifiedStep(facts: ClaimantFacts, now: number): ClaimantStep {
+  const { items, delayEndsAt, hasUnmatched, isGone, expiresAt } = facts;
   const [missing] = items.flatMap((item) => MISSING.get(item.missing) ?? []);
   if (missing !== undefined) return step(missing);
   if (hasUnmatched === true) return step('missing-match', { date: expiresAt });
   if (delayEndsAt === null) return step('approved');
-  return now < delayEndsAt ? step('waiting', { date: delayEndsAt }) : step('missing-backup');
+  return now < delayEndsAt && isGone !== true ? step('waiting', { date: delayEndsAt }) : step('missing-backup');
 }
 
 /** A hold or a bounce outdates earlier mail, so `extended` and `ready` get new keys even if they were sent before. */

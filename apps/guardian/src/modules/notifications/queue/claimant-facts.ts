@@ -7,6 +7,7 @@ import {
   type ClaimState,
   earliest,
   effectiveHolds,
+  goneAfterMatch,
   latest,
   voidingsOf,
   isFinalClaimStatus,
@@ -23,6 +24,7 @@ import {
   memoryOf,
 } from '@wardkeep/protocol/internal';
 import { isPauseShown } from '../../claims/pause/objections.js';
+import { lossViewerOf } from '../../claims/status/changes-after-loss.js';
 import { type BackupSnapshot, type ClaimSnapshot, visibleBackups } from '../../claims/status/claim-snapshot.js';
 import { findRefusal } from '../../claims/status/release-verdict.js';
 import { heirsProgressOf } from '../../inheritance/claim-progress.js';
@@ -63,6 +65,7 @@ export function claimantFactsOf(snapshot: ClaimSnapshot, now: number): ClaimantF
     voidings: voidingsOf(facts.votes, snapshot.membership),
     voidedBy: shownVoidingCause(snapshot, now),
     hasUnmatched: hasUnmatched(state, snapshot.backups),
+    isGone: isGone(snapshot),
     claimAgainAt: isApproved ? earliest(...withoutUnmatched(snapshot.backups).map((each) => each.claimAgainAt)) : null,
     needsNewClaim: backupsNeedingNewClaim(state, snapshot.backups).length > 0,
     isDeclined: isApproved && claim.kind === 'inheritance' && areAllDeclined(heirsProgressOf(snapshot, now).backups),
@@ -70,6 +73,12 @@ export function claimantFactsOf(snapshot: ClaimSnapshot, now: number): ClaimantF
     ...shownDispute(snapshot, now),
     items: [...items.values()].slice(0, LIMITS.backupsPerClaim),
   };
+}
+
+function isGone(snapshot: ClaimSnapshot): boolean {
+  const { claim, state, backups } = snapshot;
+  if (claim.kind !== 'recovery' || backups.some(({ isClaimable }) => isClaimable)) return false;
+  return goneAfterMatch(state, backups, lossViewerOf(snapshot)).length > 0;
 }
 
 function findRestore({ membership, state: { approvedAt } }: ClaimSnapshot): ClaimantFacts['afterRestore'] {

@@ -71,7 +71,7 @@ export const claimantEn = {
   'ready.some.wordless': 'The waiting period is over for {count} of {total} items. Open what is ready by {date}.',
   'recovery.ready.wordless': 'The waiting period is over. Open your backup by {date}.',
   'missing-backup':
-    'The waiting period is over, but no backup was found that your claim can open. If you claimed under several spellings, this concerns only one. Your claim page shows whether one was deleted or damaged. If someone else deleted it, keep this claim and call your guardians today. If it shows none, check the name and date of birth in your claim, then contact a guardian.',
+    'No backup was found that your claim can open. If you claimed under several spellings, this concerns only one. Your claim page shows whether one was deleted, renamed or damaged. If someone else did that, keep this claim and call your guardians today. If it shows none, check the name and date of birth in your claim, then contact a guardian.',
   undecided:
     'Your claim is not complete yet, and it expires on {date}. Contact the guardians now. After that date, you would need to open a new claim.',
   waiting:

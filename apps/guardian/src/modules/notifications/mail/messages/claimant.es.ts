@@ -75,7 +75,7 @@ export const claimantEs: ClaimantMessages = {
     'El plazo de espera ha terminado para {count} de {total} elementos. Abra lo que está listo antes del {date}.',
   'recovery.ready.wordless': 'El plazo de espera ha terminado. Abra su copia de seguridad antes del {date}.',
   'missing-backup':
-    'El plazo de espera ha terminado, pero no se ha encontrado ninguna copia que su solicitud pueda abrir. Si hizo solicitudes con varias grafías, esto se refiere solo a una. La página de su solicitud indica si alguna se eliminó o está dañada. Si la eliminó otra persona, conserve esta solicitud y llame hoy a sus guardianes. Si no aparece ninguna, compruebe el nombre y la fecha de nacimiento y contacte con un guardián.',
+    'No se ha encontrado ninguna copia que su solicitud pueda abrir. Si hizo solicitudes con varias grafías, esto se refiere solo a una. La página de su solicitud indica si alguna se eliminó, cambió de nombre o está dañada. Si lo hizo otra persona, conserve esta solicitud y llame hoy a sus guardianes. Si no aparece ninguna, compruebe el nombre y la fecha de nacimiento y contacte con un guardián.',
   undecided:
     'Su solicitud sigue incompleta y caduca el {date}. Contacte cuanto antes con los guardianes. Pasada esa fecha, tendría que presentar otra.',
   waiting:
