@@ -26,6 +26,9 @@ export function byNameLines({ byName, invitedBy, claimAgainAt }: CaseBackup): st
     ...(invitedBy === undefined
       ? []
       : [`invited by ${invitedBy.guardian}, with ${invitedBy.isSlip ? 'a slip in this name' : 'an open invite'}`]),
+    ...(invitedBy?.isCancelled === true
+      ? ['that slip has since been cancelled as lost: someone else may have used it']
+      : []),
     ...matches.map(
       ({ guardian, ground, lostAt }) =>
         `${guardian} matched it ${GROUNDS[ground]}${lostAt === null ? '' : `; phone lost ${formatTime(lostAt)}`}`,

@@ -53,8 +53,11 @@ export const caseBackup = z.object({
       doubt: z.enum(SEED_DOUBTS).nullable(),
     })
     .optional(),
-  /** The guardian whose invite admitted this version, and whether that was a slip with its name. Absent if unknown. */
-  invitedBy: z.object({ guardian: z.string(), isSlip: z.boolean() }).optional(),
+  /**
+   * The guardian whose invite admitted this version, and whether that was a slip with its name. `isCancelled`: she has since
+   * cancelled that slip, which a finder may have used. Absent if unknown.
+   */
+  invitedBy: z.object({ guardian: z.string(), isSlip: z.boolean(), isCancelled: z.boolean() }).optional(),
   held: z.boolean(),
   /** Whether a newer version has replaced it. It gets no tickets or releases unless an override restores it. */
   isSuperseded: z.boolean(),

@@ -164,7 +164,9 @@ export class CaseBackupService {
     const invite = await this.invites.find(this.db, row.manifest_id);
     const guardians = membership.chain.flatMap(({ config }) => config.guardians);
     const inviter = guardians.findLast(({ index }) => index === invite?.issuer_index);
-    return inviter === undefined ? {} : { invitedBy: { guardian: inviter.name, isSlip: invite?.is_slip === 1 } };
+    if (invite === null || inviter === undefined) return {};
+    const isSlip = invite.is_slip === 1;
+    return { invitedBy: { guardian: inviter.name, isSlip, isCancelled: isSlip && invite.revoked_at !== null } };
   }
 
   private findOverride(backup: BackupSnapshot, snapshot: ClaimSnapshot): OverrideScope | null {

@@ -65,16 +65,24 @@ function TypedGround({ ground, value, onChange, error }: Props & { readonly grou
   );
 }
 
+function originOf({ invitedBy }: CaseBackup) {
+  if (invitedBy === undefined) return 'unknown';
+  if (invitedBy.isCancelled) return 'cancelled';
+  return invitedBy.isSlip ? 'slip' : 'open';
+}
+
 function MemberGround({ caseView, backup, value, onChange }: Props & { readonly backup: CaseBackup }) {
   const { t } = useTranslation();
   const format = useFormat();
   const { backupId, invitedBy, firstEnrolledAt } = backup;
   const others = value.member.filter((id) => id !== backupId);
-  const origin = invitedBy === undefined ? 'unknown' : invitedBy.isSlip ? 'slip' : 'open';
   return (
     <Checkbox
       label={t(`byName.member.${caseView.kind}`, { id: shortIdOf(caseView.backups, backupId) })}
-      description={t(`byName.origin.${origin}`, { date: format.date(firstEnrolledAt), name: invitedBy?.guardian })}
+      description={t(`byName.origin.${originOf(backup)}`, {
+        date: format.date(firstEnrolledAt),
+        name: invitedBy?.guardian,
+      })}
       checked={value.member.includes(backupId)}
       onChange={(event) => onChange({ ...value, member: event.currentTarget.checked ? [...others, backupId] : others })}
     />

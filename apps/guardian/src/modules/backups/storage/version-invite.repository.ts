@@ -4,7 +4,7 @@ import type { NewRow, Reads, RowOf, Tx } from '../../../platform/database/index.
 import { BACKUP } from './backup-rows.js';
 
 const INVITE = { invite_id: 'text?', issuer_index: 'integer?', is_slip: 'integer?' } as const;
-const OF_VERSION = { ...INVITE, manifest_id: 'text', needs_slip: 'integer?' } as const;
+const OF_VERSION = { ...INVITE, manifest_id: 'text', needs_slip: 'integer?', revoked_at: 'integer?' } as const;
 const OF_KEY = { ...INVITE, backup_id: 'text', lookup_tag: 'blob', revoked_at: 'integer?' } as const;
 const STANDING = { ...BACKUP, invite_id: 'text' } as const;
 
@@ -19,10 +19,12 @@ const withInvites = kysely
   .leftJoin('invites as i', (join) =>
     join.onRef('i.invite_id', '=', 'o.invite_id').on('i.identity_digest', 'is', null).on('v.manifest_id', 'is', null),
   )
+  .leftJoin('invites as s', 's.invite_id', 'v.invite_id')
   .select((eb) => [
     eb.fn.coalesce('v.invite_id', 'i.invite_id').as('invite_id'),
     eb.fn.coalesce('v.issuer_index', 'i.issuer_index').as('issuer_index'),
     'v.is_slip',
+    's.revoked_at',
   ]);
 const ofVersions = withInvites.select(['b.manifest_id', 'o.needs_slip']);
 const selectOfVersion = precompile((manifestId: string) => ofVersions.where('b.manifest_id', '=', manifestId));
@@ -34,18 +36,14 @@ const selectOfBackup = precompile((backupId: string, limit: number) =>
     .limit(limit),
 );
 const selectOfKey = precompile((ownerKey: string) =>
-  withInvites
-    .leftJoin('invites as s', 's.invite_id', 'v.invite_id')
-    .select(['b.backup_id', 'b.lookup_tag', 's.revoked_at'])
-    .distinct()
-    .where('b.owner_key', '=', ownerKey),
+  withInvites.select(['b.backup_id', 'b.lookup_tag']).distinct().where('b.owner_key', '=', ownerKey),
 );
 const insert = precompile((row: NewRow<'version_invites'>) => insertIfAbsent('version_invites', row));
 
 /** The invite under which each version was enrolled. */
 @Injectable()
 export class VersionInviteRepository {
-  find(reader: Reads, manifestId: string): Promise<InviteColumns | null> {
+  find(reader: Reads, manifestId: string): Promise<RowOf<typeof OF_VERSION> | null> {
     return reader.first(selectOfVersion(manifestId), OF_VERSION);
   }
 

@@ -6,6 +6,7 @@ import {
   buildPolicy,
   type BuiltClaim,
   EMPTY_PLAN,
+  findClaimantStep,
   kitIdOf,
   requestNonce,
   type SealedBackup,
@@ -26,7 +27,9 @@ import { findRow, insertRow, updateRows } from '../../../testing/tables.js';
 import { BELOW_FLOOR, reportVersion } from '../../../testing/versions.fixture.js';
 import { NameConfirmationService } from '../../inheritance/name-confirmation.service.js';
 import { OwnerCallsService } from '../../notifications/calls/owner-calls.service.js';
+import { claimantFactsOf } from '../../notifications/queue/claimant-facts.js';
 import { PlanErasureService } from '../retention/plan-erasure.service.js';
+import { ClaimStatusService } from '../status/claim-status.service.js';
 import { idOf, type OwnerNode, RENEWAL, startOwnerNode } from '../status/owner-node.fixture.js';
 import { BackupMatchService } from './backup-match.service.js';
 import { OverrideService } from './override.service.js';
@@ -180,6 +183,37 @@ describeOnBothEngines('a backup that is locked by a name', (databases) => {
     expect(await voteWith(built, stating(NUMBER), lostAt)).toBe('ok');
     await othersMatch(built, 'kit', { lostAt });
     expect([(await listed(built, replaced))?.doubt, await tasksOf(built)]).toEqual(['after-loss', ['restore-earlier']]);
+  });
+
+  it.each([
+    ['waiting', ['grace']],
+    ['missing-backup', ['grace', 'ada']],
+  ])('mails %s with the match if the backups of %j are deleted', async (event, owners) => {
+    const lostAt = (node.clock.time += DAY);
+    node.clock.time += DAY;
+    for (const owner of owners) {
+      const backupId = idOf(owner === 'ada' ? withSentence : sealed);
+      await node.sayAs(owner, 'deletion', { backupId, nonce: 'A'.repeat(43) });
+    }
+    node.clock.time += 60 * DAY;
+    const built = await node.openClaim();
+    expect(await voteWith(built, kit(), lostAt)).toBe('ok');
+    await othersMatch(built, 'kit', { lostAt });
+    const [snapshot, now] = [await node.get(ClaimStatusService).get(node.db, built.claim.id), node.clock.now()];
+    expect(findClaimantStep(claimantFactsOf(snapshot, now), now)).toMatchObject({ event });
+  });
+
+  it('tells guardians if the slip of a backup has been cancelled since', async () => {
+    const invite = { invite_id: 'S'.repeat(22), issuer_index: 1 };
+    const terms = { token_key: 'T'.repeat(43), uses: 1, quota_bytes: 1, created_at: 1, expires_at: 2 };
+    await node.db.write(async (tx) => {
+      await insertRow(tx, 'invites', { ...invite, ...terms, identity_digest: 'D'.repeat(43) });
+      await insertRow(tx, 'version_invites', { ...invite, is_slip: 1, manifest_id: sealed.manifest.id });
+    });
+    const built = await node.openClaim();
+    expect((await inCase(built))?.invitedBy).toMatchObject({ isSlip: true, isCancelled: false });
+    await node.db.write((tx) => updateRows(tx, 'invites', { revoked_at: node.clock.now() }, invite));
+    expect((await inCase(built))?.invitedBy).toMatchObject({ isSlip: true, isCancelled: true });
   });
 
   it("lets her heir bring her version back, if she recovered only a thief's", async () => {
