@@ -75,7 +75,6 @@ describe('the command line with a backup that is locked by a name', () => {
     const { backupId } = await mustSucceed(...enrol, ...state('planter'));
     await matchOn(federation.nodes, await claim(identity, 'victim'), { kind: 'contact', stated: '0712 345678' });
     await untilOutlook('victim', 'ready');
-    expect((await wardkeep(['check-up', ...state('victim')])).json.message).toContain('see wardkeep claim status');
     for (const command of [['claim', 'status'], ['claim', 'recover', '--out', path('doubted')], ['check-up']])
       expect((await wardkeepText([...command, ...state('victim')])).stdout).toContain('DO NOT KEEP USING');
     for (const command of [

@@ -4,6 +4,7 @@ import {
   answerDoubt,
   checkIn,
   checkWallets,
+  claimStatus,
   dropClaim,
   fetchGuardianWarning,
   protectWallet,
@@ -279,6 +280,10 @@ describe('a restore without words', () => {
     await untilApproved(federation, second, [1, 2, 3], 2);
     await matchOn(device, { kind: 'contact', stated: NUMBER });
     // Her new backup fits that number too.
+    const { backups, items } = await claimStatus(device, second.claimId);
+    const isFresh = (each: { backupId: string }) => each.backupId === fresh.backupId;
+    expect(items?.find(isFresh)).toMatchObject({ status: 'restored', isFinished: true });
+    expect(backups.find(isFresh)).not.toHaveProperty('doubt');
     const only = { wallets: [], fromOtherDevices: 0, doubted: [{ backupId, walletsToSweep: [wallet] }] };
     expect(await untilRestored(device, fate === 'kept' ? action : {})).toMatchObject(only);
     expect((await findSweep(device))?.opensUntil).toBeGreaterThan(time.clock.now());

@@ -25,14 +25,13 @@ import { doubtIn, earlierIn } from './claim/doubt.js';
 import { evidenceReport, type EvidenceReport } from './claim/documents.js';
 import { isFinished, isRecovery } from './claim/erased-secrets.js';
 import { outlookOf, type ClaimOutlook } from './claim/outlook.js';
+import { heldAlready, withEarlierWills } from './claim/held-already.js';
 import { queryClaim, type AgreedBackup, type QueriedClaim } from './claim/query-claim.js';
 import { believedCount, type VersionStatus } from './claim/readiness.js';
 import {
   preferOwn,
-  restoredEarlier,
   restoreItems,
   restoreProgress,
-  withEarlierWills,
   type RestoreItem,
   type RestoreProgress,
 } from './claim/restore-progress.js';
@@ -146,12 +145,19 @@ export async function claimStatus(context: ClientContext, claimId?: string): Pro
   if (isNews) await changeClaim(context, claim.claimId, (stored) => ({ ...stored, status }));
   if (!isRecovery(known) || report.backups.length + wills.length + known.takeOvers.length === 0) return report;
   const [state, latest] = [await readState(context), await getStoredClaim(context, claim.claimId)];
-  const held = restoredEarlier(state, latest, queried.backups);
+  const held = heldAlready(state, latest, queried.backups);
   const earlier = await unreportedVersions(context, current.federation, state, held);
+  // This device has made those versions, so it knows whose seeds they hold.
+  const backups = report.backups.map(({ doubt, ...version }) =>
+    doubt === undefined || earlier.some(({ manifest }) => manifest.id === version.manifestId)
+      ? version
+      : { ...version, doubt },
+  );
   const listed = {
     ...report,
+    backups,
     ...(wills.length > 0 && { wills: withEarlierWills(state, earlier, wills) }),
-    items: restoreItems(state, latest, queried.backups, earlier, report),
+    items: restoreItems(state, latest, queried.backups, earlier, { ...report, backups }),
   };
   const asked = {
     responses: queried.responses,

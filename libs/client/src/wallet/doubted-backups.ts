@@ -4,7 +4,6 @@ import type { ClaimStatusReport } from '../claimant/claim-status.js';
 import { changeClaim, getStoredClaim } from '../claimant/claim/claim-session.js';
 import { takeOversOf } from '../claimant/claim/erased-secrets.js';
 import { finishRecovery } from '../claimant/finish-recovery.js';
-import { isRenewed } from '../claimant/recovery/is-renewed.js';
 import { readState, type ClientContext, type DeviceState, type StoredBackup, type StoredClaim } from '../core/index.js';
 import { isDoubtAnswered, isDoubted } from '../owner/doubted.js';
 import { holdsSeed } from './held-wallet.js';
@@ -31,23 +30,6 @@ export async function noteDeadlines(context: ClientContext, { claimId, items = [
   };
   if ((await getStoredClaim(context, claimId)).takeOvers.some((taken) => dated(taken) !== taken))
     await changeClaim(context, claimId, (claim) => ({ ...claim, takeOvers: claim.takeOvers.map(dated) }));
-}
-
-/**
- * The backups that this device has made itself, if the claim is for a sweep. A second claim finds her new seed's backup by the
- * same number, and guardians doubt that too. Opening it would have her sweep and close the wallet that she uses.
- */
-export function ownBackupsBesideSweep(
-  { backups }: DeviceState,
-  claim: StoredClaim,
-  report: ClaimStatusReport,
-): string[] {
-  const isTaken = ({ backupId }: StoredBackup): boolean => claim.takeOvers.some((each) => each.backupId === backupId);
-  if (!backups.some((each) => isDoubted(each) && (isTaken(each) || !isDoubtAnswered(each)))) return [];
-  return backups
-    .filter((each) => !isDoubted(each) && !isTaken(each) && isRenewed(each))
-    .filter((each) => report.backups.some(({ manifestId }) => manifestId === manifestIdOf(each)))
-    .map(({ backupId }) => backupId);
 }
 
 /** @param wallets - null for a malformed one */

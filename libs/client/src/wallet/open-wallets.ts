@@ -4,8 +4,7 @@ import { claimStatus, type ClaimStatusReport } from '../claimant/claim-status.js
 import { getStoredClaim } from '../claimant/claim/claim-session.js';
 import { recoverReviewed, type Recovered } from '../claimant/recover.js';
 import { restoreBackups, type RestoreBackupsInput } from '../claimant/restore-backups.js';
-import { readState, type ClientContext } from '../core/index.js';
-import { ownBackupsBesideSweep } from './doubted-backups.js';
+import type { ClientContext } from '../core/index.js';
 import { isInviteNote } from './held-wallet.js';
 import { appsIn, countRemaining, leftBackups } from './other-apps.js';
 import { readWallets } from './read-wallets.js';
@@ -60,8 +59,7 @@ export async function openWallets(
       },
     });
   const status = () => claimStatus(context, claimId);
-  const own = ownBackupsBesideSweep(await readState(context), claim, before);
-  const input = { backup: first, open, status, except: [...leftBackups(claim, before), ...own] };
+  const input = { backup: first, open, status, except: leftBackups(claim, before) };
   const isDoubted = versionsOf(before, first).some(({ doubt }) => doubt !== undefined);
   const result = await (isDoubted ? openDoubted(input, before) : restoreBackups(input));
   const opened: Recovered[] = [];
@@ -93,9 +91,7 @@ export async function openWallets(
     ),
     others: trusted.flatMap(({ item, secrets }) => (secrets.length === 0 ? [] : [{ ...item, secrets }])),
     remaining: report && countRemaining(await getStoredClaim(context, claimId), report, shown),
-    fromOtherDevices:
-      report?.items?.filter((item) => item.isOfOtherKey && item.deletedAt === undefined && !own.includes(item.backupId))
-        .length ?? null,
+    fromOtherDevices: report?.items?.filter((item) => item.isOfOtherKey && item.deletedAt === undefined).length ?? null,
     ...(stopped && { error: stopped.error }),
   };
 }

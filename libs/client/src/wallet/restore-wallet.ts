@@ -21,7 +21,7 @@ import {
 import { join } from '../federation/join.js';
 import { isDoubtAnswered, isDoubted } from '../owner/doubted.js';
 import { isSamePerson } from '../owner/life-events/same-person.js';
-import { finishSwept, manifestIdOf, noteDeadlines, ownBackupsBesideSweep } from './doubted-backups.js';
+import { finishSwept, manifestIdOf, noteDeadlines } from './doubted-backups.js';
 import { inTurn } from './in-turn.js';
 import { needsWords, openWallets } from './open-wallets.js';
 import { leftBackups } from './other-apps.js';
@@ -148,9 +148,8 @@ async function fetchStep(
   try {
     await finishSwept(context, claim);
     const report = await claimStatus(context, claim.claimId);
-    const left = [...leftBackups(claim, report), ...ownBackupsBesideSweep(await readState(context), claim, report)];
     // She may change her mind about a backup that she has left.
-    return { report, step: restoreStepOf(report, takesOver === true ? [] : left) };
+    return { report, step: restoreStepOf(report, takesOver === true ? [] : leftBackups(claim, report)) };
   } catch (error) {
     const { size } = (await openFederation(context, claim.federationId)).config;
     const isUnknown =

@@ -8,8 +8,9 @@ import type { VerifiedClaimResponse } from './claim-response.js';
 import type { OpenedClaim } from './claim-session.js';
 import { hasUnmatchedIn } from './doubt.js';
 import { takeOversOf } from './erased-secrets.js';
+import { heldAlready, withEarlierWills } from './held-already.js';
 import type { AgreedBackup, QueriedClaim } from './query-claim.js';
-import { idsOfNewKeys, mayBeWanted, restoredEarlier, withEarlierWills } from './restore-progress.js';
+import { idsOfNewKeys, mayBeWanted } from './restore-progress.js';
 import { deletionOf } from './select-backup.js';
 import { unreportedVersions } from './unreported-versions.js';
 
@@ -96,7 +97,7 @@ async function findOptionalIds(
   { responses, backups }: Queried,
 ): Promise<string[]> {
   const { config } = federation;
-  const earlier = await unreportedVersions(context, federation, state, restoredEarlier(state, stored, backups));
+  const earlier = await unreportedVersions(context, federation, state, heldAlready(state, stored, backups));
   const wanted = backups.filter((each) => mayBeWanted(deletionOf(each, config.size), stored)).map(idOf);
   return [
     ...backups.map(idOf).filter((id) => !wanted.includes(id)),

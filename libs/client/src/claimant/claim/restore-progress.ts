@@ -2,7 +2,6 @@
 import {
   isClosedStatus,
   isReached,
-  parseEnvelopeOf,
   recoveryDeadline,
   type FederationSize,
   type ParsedStatement,
@@ -103,7 +102,7 @@ export function idsOfNewKeys({ owners, backups, claims }: DeviceState, claim: St
   return backups.filter(({ ownerKey }) => keys.has(ownerKey)).map(({ backupId }) => backupId);
 }
 
-const makerOf = ({ manifest }: AgreedBackup): string => manifest.body.header.ownerKey;
+export const makerOf = ({ manifest }: AgreedBackup): string => manifest.body.header.ownerKey;
 const idOf = ({ manifest }: Pick<AgreedBackup, 'manifest'>): string => manifest.body.header.backupId;
 
 /** Once a recovery has opened a listed version, leaves out the backups of which its key made no version. */
@@ -124,50 +123,8 @@ function linkedIds(own: readonly AgreedBackup[], listed: readonly AgreedBackup[]
 }
 
 /**
- * The backups that this device holds under a key from an earlier recovery. None if it also holds a key that this claim
- * replaces, because the lost device is then a copy of this one and may have all its keys.
- */
-export function restoredEarlier(
-  { owners, backups, claims }: DeviceState,
-  claim: StoredClaim,
-  listed: readonly AgreedBackup[],
-) {
-  const replaced = new Set(preferOwn(claim, listed).map(makerOf));
-  if (owners.some(({ key }) => replaced.has(key))) return [];
-  const since = Math.min(...claims.filter(isRecovery).map(({ openedAt }) => openedAt));
-  const keys = new Set(
-    owners.filter(({ createdAt }) => createdAt !== null && createdAt >= since).map(({ key }) => key),
-  );
-  const isHeld = (version: AgreedBackup): boolean =>
-    backups.some(
-      ({ manifest, ownerKey }) =>
-        manifest === version.manifest.text && ownerKey === makerOf(version) && keys.has(ownerKey),
-    );
-  return listed.filter(isHeld);
-}
-
-/**
- * Marks the wills that an earlier recovery moved to this device together with a backup. Guardians do not report a will's
- * key, but `needs-backup` says that it made a listed backup. With any other status, someone else may hold the will by now.
- *
- * @param earlier - from {@link restoredEarlier}
- */
-export function withEarlierWills(
-  state: DeviceState,
-  earlier: readonly AgreedBackup[],
-  wills: readonly ClaimedWill[],
-): ClaimedWill[] {
-  const keys = new Set(earlier.map(makerOf));
-  const held = state.backups.filter(({ ownerKey }) => keys.has(ownerKey));
-  const versions = new Set<string>(held.map(({ manifest }) => parseEnvelopeOf(manifest, 'manifest').id));
-  return wills.map((will) =>
-    will.status === 'needs-backup' && versions.has(will.manifestId) ? { ...will, status: 'taken-over' } : will,
-  );
-}
-
-/**
  * @param listed - newest first
- * @param earlier - from {@link restoredEarlier}
+ * @param earlier - from `heldAlready`
  */
 export function restoreItems(
   state: DeviceState,
