@@ -70,7 +70,7 @@ export type {
   TakeOver,
 } from './owner/health/result.js';
 export { confirmMail } from './owner/confirm-mail.js';
-export { answerDoubt } from './owner/answer-doubt.js';
+export { answerDoubt } from './claimant/answer-doubt.js';
 export { recordKit } from './device/printed-papers.js';
 export { deleteBackup, type DeletionResult } from './owner/delete-backup.js';
 export { requestErasure } from './owner/request-erasure.js';

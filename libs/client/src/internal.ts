@@ -73,7 +73,7 @@ export * from './federation/list-unreachable-guardians.js';
 export * from './items/own-item.js';
 export * from './items/own-items.js';
 export * from './items/remove-beneficiary.js';
-export * from './owner/answer-doubt.js';
+export * from './claimant/answer-doubt.js';
 export * from './owner/answers.js';
 export * from './owner/doubted.js';
 export * from './owner/calendar-day.js';

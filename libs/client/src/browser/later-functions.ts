@@ -14,7 +14,7 @@ export { changeContactForOwner } from '../owner/change-contact-for-owner.js';
 export { changeOwnerContact } from '../owner/change-owner-contact.js';
 export { previewPolicyChange, changePolicyChecked } from '../owner/changes/checked-policy.js';
 export { previewRenewal, renew } from '../owner/changes/renew.js';
-export { answerDoubt } from '../owner/answer-doubt.js';
+export { answerDoubt } from '../claimant/answer-doubt.js';
 export { deleteBackup } from '../owner/delete-backup.js';
 export { eraseExported, exportFederation } from '../transfer/leave.js';
 export { resendAct } from '../device/resend-act.js';

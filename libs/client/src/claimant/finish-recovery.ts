@@ -2,7 +2,7 @@
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import { changeState, type ClientContext, type StoredClaim } from '../core/index.js';
 import { getStoredClaim, loadClaim, type OpenedClaim } from './claim/claim-session.js';
-import { eraseBlinds, isFinished, isRecovery, takeOversOf } from './claim/erased-secrets.js';
+import { isFinished, isRecovery, markSaved, takeOversOf } from './claim/erased-secrets.js';
 import { queryClaim, type QueriedClaim } from './claim/query-claim.js';
 import { findRemainder, isSettled } from './claim/remainder.js';
 
@@ -37,12 +37,7 @@ export async function finishRecovery(context: ClientContext, input: FinishRecove
   const claim = await loadClaim(context, stored.claimId);
   // A repeated recovery may have opened the renewed version, and the guess at the one taken over is then saved too.
   const taken = takeOversOf(stored).find(({ backupId }) => backupId === input.backupId);
-  const saved = [input.manifestId, taken?.manifestId];
-  await changeState(context, (state) =>
-    eraseBlinds(state, ({ manifestId, status }) =>
-      status === 'right' && saved.includes(manifestId) ? 'saved' : 'erased',
-    ),
-  );
+  await markSaved(context, [input.manifestId, taken?.manifestId ?? input.manifestId]);
   if (taken === undefined) return false;
   const { size } = claim.federation.config;
   const askedAt = context.clock.now();

@@ -3,23 +3,12 @@ import { parseEnvelopeOf, type FedimintWallet } from '@wardkeep/protocol/interna
 import type { ClaimStatusReport } from '../claimant/claim-status.js';
 import { changeClaim, getStoredClaim } from '../claimant/claim/claim-session.js';
 import { takeOversOf } from '../claimant/claim/erased-secrets.js';
-import { finishRecovery } from '../claimant/finish-recovery.js';
-import { readState, type ClientContext, type DeviceState, type StoredBackup, type StoredClaim } from '../core/index.js';
+import type { ClientContext, DeviceState, StoredBackup, StoredClaim } from '../core/index.js';
 import { isDoubtAnswered, isDoubted } from '../owner/doubted.js';
 import { holdsSeed } from './held-wallet.js';
 import type { WalletNotice } from './notices.js';
 
 export const manifestIdOf = ({ manifest }: StoredBackup): string => parseEnvelopeOf(manifest, 'manifest').id;
-
-/** Ends the restore of each doubted backup that has had its `answerDoubt`. Until then, the claim must be able to open it again. */
-export async function finishSwept(context: ClientContext, claim: StoredClaim): Promise<void> {
-  const { backups } = await readState(context);
-  for (const { backupId, manifestId } of takeOversOf(claim)) {
-    const isSaved = claim.attempts.some((each) => each.manifestId === manifestId && each.isSaved);
-    if (!isSaved && backups.some((each) => each.backupId === backupId && isDoubtAnswered(each)))
-      await finishRecovery(context, { claimId: claim.claimId, backupId, manifestId });
-  }
-}
 
 /** Stores until when the claim can open each doubted backup again, so that the notice has that date offline too. */
 export async function noteDeadlines(context: ClientContext, { claimId, items = [] }: ClaimStatusReport): Promise<void> {

@@ -19,7 +19,7 @@ import { finishesByItself, isRecent } from '../owner/finish-enrolments.js';
 import { isSamePerson } from '../owner/life-events/same-person.js';
 import { resumeEnrolment } from '../owner/resume-enrolment.js';
 import { hasNameLock } from '../owner/version-locks.js';
-import { finishSwept, noteDeadlines } from './doubted-backups.js';
+import { noteDeadlines } from './doubted-backups.js';
 import { findHeld } from './held-wallet.js';
 import type { WalletNotice } from './notices.js';
 import { countRemaining } from './other-apps.js';
@@ -85,7 +85,6 @@ export async function finishRestores(
 async function finishRestore(context: ClientContext, claim: StoredClaim, saved: readonly FedimintWallet[]) {
   const { claimId } = claim;
   if (claim.takeOvers.length === 0) return false;
-  await finishSwept(context, claim).catch(codeOf);
   // This also stores a take-over whose responses were lost. If it fails, the check-up reports why.
   const report = await claimStatus(context, claimId).catch(codeOf);
   if (typeof report !== 'string') await noteDeadlines(context, report).catch(codeOf);

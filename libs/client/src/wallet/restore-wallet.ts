@@ -21,7 +21,7 @@ import {
 import { join } from '../federation/join.js';
 import { isDoubtAnswered, isDoubted } from '../owner/doubted.js';
 import { isSamePerson } from '../owner/life-events/same-person.js';
-import { finishSwept, manifestIdOf, noteDeadlines } from './doubted-backups.js';
+import { manifestIdOf, noteDeadlines } from './doubted-backups.js';
 import { inTurn } from './in-turn.js';
 import { needsWords, openWallets } from './open-wallets.js';
 import { leftBackups } from './other-apps.js';
@@ -146,7 +146,6 @@ async function fetchStep(
   { takesOver }: RestoreWalletRequest,
 ): Promise<Position | null> {
   try {
-    await finishSwept(context, claim);
     const report = await claimStatus(context, claim.claimId);
     // She may change her mind about a backup that she has left.
     return { report, step: restoreStepOf(report, takesOver === true ? [] : leftBackups(claim, report)) };

@@ -7,7 +7,6 @@ import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { useOverview } from '../../device/use-overview.js';
 import { useTask } from '../../device/use-task.js';
-import { finishOpened } from '../../recovery/finish-opened.js';
 import { Folded } from '../enrolment/folded.js';
 import { TooFewNotice } from '../too-few-notice.js';
 
@@ -34,7 +33,6 @@ export function DoubtedItem(props: {
   const answer = (given: 'moved' | 'not-mine'): void =>
     void task.run(async (client, options) => {
       await client.answerDoubt(backup.backupId, given, options);
-      await finishOpened(client, backup.backupId, options);
       await queries.invalidateQueries({ queryKey: ['check-up', federation.federationId] });
     });
   if (backup.isDisowned === true) return <Text>{t('list.doubted.disowned')}</Text>;

@@ -53,6 +53,15 @@ export function eraseBlinds(
   return { ...state, claims };
 }
 
+/** Records that the user no longer needs what these versions hold, and erases every blind. */
+export async function markSaved(context: Pick<ClientContext, 'store'>, manifestIds: readonly string[]): Promise<void> {
+  await changeState(context, (state) =>
+    eraseBlinds(state, ({ manifestId, status }) =>
+      status === 'right' && manifestIds.includes(manifestId) ? 'saved' : 'erased',
+    ),
+  );
+}
+
 /** Erases the blinds of a state in which a claim has a confirmed take-over, but still has all its blinds. */
 export async function eraseLeftoverBlinds(context: Pick<ClientContext, 'store'>): Promise<void> {
   const state = await readState(context);

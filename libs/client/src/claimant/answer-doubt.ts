@@ -1,10 +1,11 @@
 /** Ends the task of moving the funds out of a doubted backup. */
 import { parseEnvelopeOf, type BackupId } from '@wardkeep/protocol/internal';
 import { InputError, readState, type ClientContext, type DeviceState, type StoredBackup } from '../core/index.js';
-import { deleteBackup } from './delete-backup.js';
-import { isDoubted, isInUse } from './doubted.js';
-import { mayHaveSameOwner } from './life-events/same-person.js';
-import { changeBackup } from './owner-statement.js';
+import { deleteBackup } from '../owner/delete-backup.js';
+import { isDoubted, isInUse } from '../owner/doubted.js';
+import { mayHaveSameOwner } from '../owner/life-events/same-person.js';
+import { changeBackup } from '../owner/owner-statement.js';
+import { markSaved, takeOversOf } from './claim/erased-secrets.js';
 
 /** Whether this device has enrolled a later backup that she can recover. One that it has only restored holds no new seed. */
 export function hasNewBackup({ backups, owners }: DeviceState, doubted: StoredBackup, now: number): boolean {
@@ -17,7 +18,7 @@ export function hasNewBackup({ backups, owners }: DeviceState, doubted: StoredBa
 
 /**
  * Records the owner's answer about a backup that `recover` returned with a `doubt`. Enrol her new seed with `enrol` first: it
- * needs no invite. The call can be repeated.
+ * needs no invite. The call can be repeated, and stands for `finishRecovery`.
  *
  * @example
  * ```ts
@@ -37,8 +38,15 @@ export async function answerDoubt(
 ): Promise<boolean> {
   if (!['moved', 'not-mine'].includes(answer))
     throw new InputError('INPUT_INVALID', 'answer must be moved or not-mine');
-  const stored = (await readState(context)).backups.find((each) => each.backupId === backupId && isDoubted(each));
+  const { backups, claims } = await readState(context);
+  const stored = backups.find((each) => each.backupId === backupId && isDoubted(each));
   if (stored === undefined) throw new InputError('NOT_ENROLLED', 'this device has taken over no such doubted backup');
+  // First, so that no interruption leaves a recovery that waits for her to save a seed which she has given up.
+  const taken = claims.flatMap(takeOversOf).filter((each) => each.backupId === backupId);
+  await markSaved(
+    context,
+    taken.map(({ manifestId }) => manifestId),
+  );
   if (answer === 'not-mine') await changeBackup(context, stored, { isDisowned: true });
   else if (stored.endsAt === undefined) await deleteBackup(context, backupId, stored.federationId);
   return hasNewBackup(await readState(context), stored, context.clock.now());
