@@ -348,7 +348,9 @@ describe('when an operator selects Spanish', () => {
   const textsOf = (tree: Tree): string[] =>
     Object.values(tree).flatMap((value) => (typeof value === 'string' ? [value] : textsOf(value)));
   const messages = async (language: string): Promise<string[]> => {
-    const files = ['', 'cases.', 'errors.'].map((part) => `${ROOT}/apps/admin/src/messages/${part}${language}.json`);
+    const files = ['', 'cases.', 'errors.', 'members.'].map(
+      (part) => `${ROOT}/apps/admin/src/messages/${part}${language}.json`,
+    );
     const texts = await Promise.all(files.map((file) => readFile(file, 'utf8')));
     return texts.flatMap((text) => textsOf(JSON.parse(text) as Tree));
   };
@@ -360,9 +362,8 @@ describe('when an operator selects Spanish', () => {
     await page.waitForFunction(() => document.documentElement.lang === 'es');
     await page.reload();
     const left: string[] = [];
-    const paths = 'cases practice members backup-health invites federation founding log operators account mail'.split(
-      ' ',
-    );
+    const paths =
+      'cases practice members backup-health members/invites federation founding log operators account mail'.split(' ');
     await page.getByRole('navigation').getByRole('link', { name: 'Casos' }).click();
     const found = await page.locator('.admin-cases a').first().getAttribute('href');
     for (const path of [`${(found ?? '').slice(2)}?show=all`, ...paths]) {

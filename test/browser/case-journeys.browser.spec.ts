@@ -31,6 +31,8 @@ import { DIED, inHerLifetime } from './harness/lifetime.js';
 
 const KELLER = { ...DEAD, surname: 'Keller' };
 const contact = '+41441111111';
+/** The task “Tell the owner” is on each overview of a case, beyond the words that a decision may take. */
+const CALL_WORDS = 50;
 
 let browser: Browser;
 let federation: RunningFederation;
@@ -166,7 +168,7 @@ afterAll(async () => {
 }, 30_000);
 
 describe('from the first screen after sign-in to the result', () => {
-  it('approves a recovery in at most 4 screens and 250 words', async () => {
+  it('approves a recovery in at most 4 screens and 250 words, besides the call to the owner', async () => {
     const owner = { ...DEAD, surname: 'Lind' };
     await leaveTo(await joinedDevice(federation), owner, HEIR);
     // The second approver has more to read: the owner's contact, and the waiting period.
@@ -185,10 +187,10 @@ describe('from the first screen after sign-in to the result', () => {
     const { screens, words } = await journey.end(page);
     await look('result');
     expect(screens).toBeLessThanOrEqual(4);
-    expect(words).toBeLessThanOrEqual(250);
+    expect(words).toBeLessThanOrEqual(250 + CALL_WORDS);
   });
 
-  it('admits, approves and matches an inheritance in at most 9 screens and 600 words', async () => {
+  it('admits, approves and matches an inheritance in at most 9 screens and 600 words, besides the call to the owner', async () => {
     const { claimId, device } = await claimAs(federation, DEAD, { heir: { identity: HEIR }, contact });
     const bytes = await page.screenshot({ clip: { x: 0, y: 0, width: 300, height: 200 } });
     await addEvidence(device, { evidence: [{ mediaType: 'image/png', kind: 'death', bytes }] });
@@ -233,7 +235,7 @@ describe('from the first screen after sign-in to the result', () => {
     await expectText('The owner can object until');
     const { screens, words } = await journey.end(page);
     expect(screens).toBeLessThanOrEqual(9);
-    expect(words).toBeLessThanOrEqual(600);
+    expect(words).toBeLessThanOrEqual(600 + 2 * CALL_WORDS);
   });
 });
 

@@ -120,7 +120,7 @@ describe('a member who enrolled and lost her phone today', () => {
   it('is told what to bring', async () => {
     ({ backupId } = await enrolByName(identity));
     ({ page, claimId } = await claimInPortal(identity));
-    await expectText(page, 'Bring your kit, or know the phone number');
+    await expectText(page, 'Bring your kit, or know your backup’s phone number');
     await reviewer.look(page, 'by-name-claim');
   });
 
@@ -160,7 +160,7 @@ describe('a member who enrolled and lost her phone today', () => {
 
   it('tells her that a backup awaits its match', async () => {
     await untilTitle(page, 'Your guardians need one more thing');
-    await expectText(page, 'It stays closed until enough of them confirm it');
+    await expectText(page, 'You need no new claim');
     await reviewer.look(page, 'by-name-unmatched');
   });
 
@@ -217,6 +217,8 @@ describe('a member whom guardians match later, on her number alone', () => {
     await hold(page, 'I have moved it all');
     await page.getByRole('link', { name: 'Protect my new seed' }).waitFor({ state: 'hidden' });
     await goHome(page);
+    await expectText(page, 'What do you want to do?');
+    await page.getByText(/Checking .* for claims/).waitFor({ state: 'hidden' });
     expect(await textOf(page)).not.toMatch(/to a new wallet|Continue your recovery/);
   });
 });

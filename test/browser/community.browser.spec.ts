@@ -179,7 +179,7 @@ describe('a community without mailboxes', () => {
     const sms = new URL((await task.getByRole('link', { name: /^SMS/ }).getAttribute('href')) ?? '');
     expect(sms.pathname).toBe(RUTH.phone);
     await reviewer.look(admin, 'community-tell');
-    await task.getByRole('button', { name: 'I have told her' }).click();
+    await task.getByRole('button', { name: 'I have told them' }).click();
     await task.waitFor({ state: 'detached' });
 
     const message = sms.searchParams.get('body') ?? '';

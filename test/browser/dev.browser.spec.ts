@@ -54,7 +54,7 @@ it('shows a saved screen and a saved text of each app, without loading the page 
     .getByText(/Ada, Bruno, Chen/)
     .waitFor({ timeout: COMPILING_MS });
   await page.getByRole('button', { name: 'New phone' }).click();
-  await frame('kit').getByRole('article').waitFor({ timeout: COMPILING_MS });
+  await page.getByText('Amina has made her backup without you.').waitFor({ timeout: COMPILING_MS });
   await page.getByRole('button', { name: 'Owner' }).click();
   await frame('owner')
     .getByText(/4 of 4 guardians confirmed/)
@@ -73,10 +73,10 @@ it('shows a saved screen and a saved text of each app, without loading the page 
 it('keeps the nodes running after a type error, and restarts them with their data once it is corrected', async () => {
   edit(`${INVITES}.repository.ts`, 'label: row.label', 'label: 404');
   await dev.next(/invites\.repository\.ts.*error TS/, COMPILING_MS);
-  expect(await listInvites()).toMatchObject({ invites: [{ label: null, used: 2 }] });
+  expect(await listInvites()).toMatchObject({ invites: [{ label: null, used: 1 }] });
   edit(`${INVITES}.repository.ts`, 'label: 404', "label: 'saved'");
   await untilRestarted();
-  expect(await listInvites()).toMatchObject({ invites: [{ label: 'saved', used: 2 }] });
+  expect(await listInvites()).toMatchObject({ invites: [{ label: 'saved', used: 1 }] });
   expect(await marks()).toEqual(['kept', 'kept']);
 });
 
@@ -90,7 +90,7 @@ it('applies a recorded migration to the data', async () => {
   await dev.next(/restart after: npm run migration -- --record/, COMPILING_MS);
   await runAsUser(clone, 'npm', 'run', 'migration', '--', '--record');
   await untilRestarted();
-  expect(await listInvites()).toMatchObject({ invites: [{ label: 'migrated', used: 2 }] });
+  expect(await listInvites()).toMatchObject({ invites: [{ label: 'migrated', used: 1 }] });
 });
 
 it('stops the first node at a breakpoint, and restarts it from there when a library is saved', async () => {

@@ -159,7 +159,8 @@ describe('when a quorum has approved', () => {
     await page.getByRole('link', { name: 'All cases' }).click();
     await expectText('needs your match');
     await expectText('In waiting period (0)');
-    await expect(page.getByRole('navigation').getByLabel('1 case needs your action')).toBeVisible();
+    // The other is to tell the owner.
+    await expect(page.getByRole('navigation').getByLabel('2 tasks wait for you')).toBeVisible();
     await reviewer.look(page, 'inbox-match');
     await page.goto(`${federation.at(1).adminUrl}/#/waiting`);
     await expectAtTop(page.getByText('The owner may be alive'));

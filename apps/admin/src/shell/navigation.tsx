@@ -22,7 +22,7 @@ interface Place {
 }
 
 const COUNT_MESSAGES: Readonly<Record<string, string>> = {
-  '/cases': 'inbox.waitingCount',
+  '/cases': 'inbox.taskCount',
   '/conditions': 'conditions.raisedCount',
 };
 
