@@ -72,6 +72,16 @@ export const NAME_LOCK_LIVES: Readonly<Record<string, Script>> = {
     doubted(0),
   ),
   'name-lock-on-her-number-alone': life(enrol(), losePhone, claim('contact'), concludeClaims, opened([1]), doubted(1)),
+  'name-lock-lost-again-while-waiting': life(
+    enrol(),
+    losePhone,
+    claim('kit'),
+    wait(3),
+    claim('kit'),
+    wait(5),
+    concludeClaims,
+    opened([], [1]),
+  ),
   'name-lock-matched-late': life(
     enrol(),
     losePhone,

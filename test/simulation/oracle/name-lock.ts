@@ -13,7 +13,7 @@ import {
   type Version,
 } from './history.js';
 import { areLinked } from './keys.js';
-import { standingQuorumAt } from './quorums.js';
+import { quorumAt, standingQuorumAt } from './quorums.js';
 import { afterFire } from './wait.js';
 
 const SHORTEST_WAIT = 7 * DAY;
@@ -26,6 +26,21 @@ export function matchedAt(reading: Reading, { isByName }: Version): number {
   const barred = bound === 'latest' && claim.kind === 'inheritance' ? barredFrom(reading) : [];
   const matches = claim.backupMatches.filter((each) => each.item === item && !barred.includes(each.guardian));
   return standingQuorumAt(reading, claim, matches, bound);
+}
+
+/** Whoever has the device of a recovery needs no words, so it gets nothing once she has told guardians of a further loss. */
+export function isLeftOnLostDevice(reading: Reading, version: Version): boolean {
+  const { claim, item, bound, owner, now } = reading;
+  if (version.isByName !== true || claim.kind !== 'recovery') return false;
+  // Room: she may be claiming a renamed item under both names.
+  if (bound === 'earliest' && item.versions.some(({ isRenamed }) => isRenamed)) return false;
+  const own = claim.backupMatches.filter((each) => each.item === item).map(({ at }) => at);
+  // Room: two claims that guardians matched side by side may both be on devices that she has.
+  const since = bound === 'earliest' ? Math.max(...own) + MARGIN : Math.min(...own) - MARGIN;
+  return owner.claims.some((other) => {
+    const later = other.backupMatches.filter((each) => each.item === item && each.lostAt !== null && each.at > since);
+    return other !== claim && quorumAt(reading, later, bound === 'earliest' ? 'latest' : 'earliest') <= now;
+  });
 }
 
 /** The first of the versions without a sentence that lead up to this one, if it replaced one with a sentence. */

@@ -16,7 +16,7 @@ import {
   lineageOf,
 } from './history.js';
 import { counts } from './keys.js';
-import { endOfNameWait, matchedAt, mayOutlastDrop } from './name-lock.js';
+import { endOfNameWait, isLeftOnLostDevice, matchedAt, mayOutlastDrop } from './name-lock.js';
 import { isDisproved, isRejected, lastLowering, quorumAt, upheld } from './quorums.js';
 import { isDeletedFor, mustBeKept } from './retention.js';
 import { afterPause, endFrom, endOfHolds, endOfWait } from './wait.js';
@@ -50,6 +50,7 @@ function findVersionObstacle(reading: Reading, version: Version): string | null 
 function findObstacle(reading: Reading, version: Version): string | null {
   const { claim, item, bound } = reading;
   if (claim.vetoes.some((veto) => counts(reading, veto))) return 'the claim is vetoed (promise 3)';
+  if (isLeftOnLostDevice(reading, version)) return 'she has claimed again after a further loss (promise 1)';
   // Room: a version that the claim has opened holds no secret from it, whatever has changed since.
   if (bound === 'earliest' && hasOpened(claim, version)) return null;
   if (isDisproved(reading, claim, bound)) return 'guardians have met her alive since (promise 5)';

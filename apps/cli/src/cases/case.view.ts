@@ -99,6 +99,7 @@ function waitOf({ releasableAt, collectableAt, approvalsNeeded }: CaseBackup, is
 const UNCLAIMABLE = Object.freeze({
   replaced: 'no longer the current version',
   deleted: 'deleted',
+  'later-claim': 'guardians have matched it to a later claim',
   loosened: 'its sentence was dropped too recently for this claim',
   'after-release': 'made after a release to this claim, so it needs a new claim',
 });

@@ -28,7 +28,7 @@ export const caseBackup = z.object({
   /** When the owner key deleted this version; null if no deletion stands. */
   deletedAt: timestampField.nullable(),
   /** Why `isSuperseded` is set. `after-release`: the version was committed after a release to this claim. */
-  unclaimable: z.enum(['replaced', 'deleted', 'after-release', 'loosened']).nullable(),
+  unclaimable: z.enum(['replaced', 'deleted', 'after-release', 'loosened', 'later-claim']).nullable(),
   /** Present if the owner dropped its sentence too recently for this claim: a claim opened from then on needs none. */
   claimAgainAt: timestampField.optional(),
   /** Set if guardians lost a newer version, and brought this one back for new claims. */

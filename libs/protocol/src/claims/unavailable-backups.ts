@@ -75,7 +75,7 @@ export function unavailableBackups(
   const own = withoutUnmatched(versions).filter(({ state }) => state.heirs?.refusal?.code !== 'EXECUTOR_NOT_NAMED');
   const refused = own.flatMap(({ backupId, unclaimable, isOlder }): UnavailableBackup[] => {
     if (unclaimable === null) return [];
-    if (unclaimable === 'loosened') return [{ backupId, reason: 'expired' }];
+    if (unclaimable === 'loosened' || unclaimable === 'later-claim') return [{ backupId, reason: 'expired' }];
     if (unclaimable !== 'replaced') return [{ backupId, reason: unclaimable }];
     // An older version opens only to a new claim, just as after an expiry.
     return isOlder ? [{ backupId, reason: 'expired' }] : [];

@@ -6,6 +6,7 @@ import type { Path } from '../statements/fields.js';
 import { earliest, latest } from '../times.js';
 import { byNameOf, needsMatch, type ByName } from './by-name/backup-match.js';
 import { findKeepingDrop, findPendingDrop } from './by-name/dropped-sentence.js';
+import { hasLaterClaim } from './by-name/later-claim.js';
 import type { HeirsTerms } from './conditions/heirs-terms.js';
 import { heirsVersionState, termsForHeirs } from './heirs-version.js';
 import { isCommittedAfter, versionNumberOf, type Opening } from './owner/fresh-start.js';
@@ -30,7 +31,7 @@ import {
 } from './theft/dispute.js';
 import { claimedPath, claimRules, type ClaimKind } from './votes/claim-rules.js';
 
-type Supersession = 'replaced' | 'after-release' | 'loosened';
+type Supersession = 'replaced' | 'after-release' | 'loosened' | 'later-claim';
 
 /** One version under one claim. */
 export interface ClaimedVersion extends VersionSummary, Pick<Target, 'on' | 'path'> {
@@ -51,7 +52,7 @@ export interface ClaimedVersion extends VersionSummary, Pick<Target, 'on' | 'pat
   readonly isClaimable: boolean;
   /**
    * `after-release`: the owner committed it after a release to this claim, or to one that it continues. `loosened`: she
-   * dropped its sentence too recently.
+   * dropped its sentence too recently. `later-claim`: guardians have matched it to a later recovery.
    */
   readonly unclaimable: null | 'deleted' | Supersession;
   /** On both versions of such a loosening: the time from which a new claim needs no words. Otherwise null. */
@@ -78,7 +79,7 @@ export function lineageOf(claim: ClaimRecord): ClaimRecord[] {
 
 /** Whether a claim has opened a version's item, or could still open it. */
 export const isAtStake = ({ unclaimable, state }: ClaimedVersion): boolean =>
-  (unclaimable !== 'after-release' && unclaimable !== 'loosened') || state.status === 'released';
+  unclaimable === null || unclaimable === 'deleted' || unclaimable === 'replaced' || state.status === 'released';
 
 function findPath(kind: ClaimKind, { paths, fallback }: VersionState): Pick<Target, 'on' | 'path'> | null {
   const on = claimedPath(kind, paths);
@@ -142,7 +143,7 @@ function deriveClaimedVersion(
   if (found === null) return null;
   const { on, path } = found;
   const kept = findKeepingDrop(item, version, history.claim, history.ownOpenings);
-  const supersession = findSupersession(subject, history, kept !== null);
+  const supersession = findSupersession(subject, history, kept !== null, viewpoint);
   const released = supersession === null ? isReleasedTo(history, version) : isAnyVersionReleasedTo(history, item);
   const unblockedAt = released || supersession !== null ? null : findUnblockedAt(item.record);
   const correction = supersession === null ? findCorrection(item.record, history.claim) : null;
@@ -212,10 +213,17 @@ const isAnyVersionReleasedTo = ({ releases }: ClaimHistory, item: ItemState): bo
   releases.some((each) => versionNumberOf(item, each) !== undefined);
 
 /** A claim opens neither a version that the owner has replaced, nor one that she made to shut the claim out (promise 4). */
-function findSupersession(subject: ItemVersion, history: ClaimHistory, isKept: boolean): Supersession | null {
+function findSupersession(
+  subject: ItemVersion,
+  history: ClaimHistory,
+  isKept: boolean,
+  { membership }: Viewpoint,
+): Supersession | null {
   if (!subject.version.isCurrent && !isKept && !mayFetchAgain(subject, history)) return 'replaced';
   if (isOpenedBeforeFallback(history.claim, subject.version)) return 'replaced';
   if (isBarredByFreshStart(subject, history)) return 'after-release';
+  const opening = { size: membership.size, isOpened: isAnyVersionReleasedTo(history, subject.item) };
+  if (hasLaterClaim(subject, history.claim, opening)) return 'later-claim';
   return findPendingDrop(subject.item, subject.version, history.claim) === null ? null : 'loosened';
 }
 
