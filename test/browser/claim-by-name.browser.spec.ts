@@ -170,8 +170,16 @@ describe('a member who enrolled and lost her phone today', () => {
     expect(await textOf(page)).not.toMatch(WORDS);
     await reviewer.look(page, 'by-name-open');
     expect(await openByName(page)).toBe(SEED);
-    await expectText(page, 'Backup renewed');
     expect(await textOf(page)).not.toMatch(WORDS);
+    // Until she has saved it, a finder of this phone can open it again, and a later claim must doubt it.
+    const versions = async () =>
+      (await caseOn(federation, 1, claimId)).backups.map((each: { backupVersion: number }) => each.backupVersion);
+    expect(await versions()).toEqual([1]);
+    await followLink(page, 'I have saved everything');
+    await expectTitle(page, 'My backups');
+    expect(await versions()).toContain(2);
+    await goHome(page);
+    await page.getByText('Continue your recovery').waitFor({ state: 'hidden' });
   });
 });
 

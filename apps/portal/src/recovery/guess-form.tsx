@@ -136,7 +136,8 @@ export function GuessForm(props: GuessFormProps): React.JSX.Element {
     void task.run(async (client, options) => {
       try {
         const words = asksWords ? { memorable } : {};
-        const typed = { claim, owned, shown: atStake, except, backup, words, renews, isOwnVersion };
+        const wordless = backups.filter((each) => !needsWords(each)).map(({ backupId }) => backupId);
+        const typed = { claim, owned, shown: atStake, except, wordless, backup, words, renews, isOwnVersion };
         onOpened(await openWithText(client, typed, options));
       } catch (error) {
         // The input stays in the field, so that the user can correct it.

@@ -20,8 +20,10 @@ type Words = Pick<RecoverInput, 'memorable'>;
 export interface OpenedBackup extends Recovered {
   /** True if this device had renewed the backup already, so that opening it changed nothing. */
   readonly wasRenewed: boolean;
-  /** What opened it, kept only while its renewal waits for the owner to confirm the conditions. */
+  /** What opened it, kept only while its renewal waits for the owner to confirm the conditions or, without words, to save the secrets. */
   readonly openedWith: Words | null;
+  /** Whether the form has shown its conditions, so that she need not be asked about them. */
+  readonly isConfirmed: boolean;
 }
 
 export interface Opened {
@@ -39,6 +41,8 @@ interface Guess {
   /** The backups whose conditions the form has shown. */
   readonly shown: readonly RestoreItem[];
   readonly except: readonly string[];
+  /** The ids of the backups that open without words. */
+  readonly wordless: readonly string[];
   readonly backup: ClaimedBackupStatus;
   readonly words: Words;
   readonly renews: boolean;
@@ -63,9 +67,12 @@ export const hasRenewed = (owned: DeviceOverview['backups'], id: string | undefi
 export const isShownBeforehand = ({ conditions }: RestoreItem): boolean =>
   conditions !== null && conditions.inheritance === undefined;
 
-/** Opens and takes over the backups that share a text. It renews only those whose conditions the owner has seen. */
+/**
+ * Opens and takes over the backups that share a text. It renews only those whose conditions the owner has seen, and none without
+ * words. Whoever finds this device can open those again until she has saved them, and guardians doubt only what is unrenewed.
+ */
 export async function openWithText(client: BrowserClient, guess: Guess, options: CallOptions): Promise<Opened> {
-  const { claim, owned, shown, except, backup, words } = guess;
+  const { claim, owned, shown, except, wordless, backup, words } = guess;
   const { claimId } = claim;
   const backups: OpenedBackup[] = [];
   const open = async (id: string): Promise<Recovered> => {
@@ -75,12 +82,13 @@ export async function openWithText(client: BrowserClient, guess: Guess, options:
     const isShown = shown.some((item) => item.backupId === backupId);
     // Her new seed needs the take-over, so a doubted backup has no option to skip it.
     const isWanted = guess.renews || backup.doubt !== undefined;
-    const afterwards = !isWanted || wasRenewed ? 'nothing' : isShown ? 'rotate' : 'install';
+    const renewsNow = isShown && !wordless.includes(backupId);
+    const afterwards = !isWanted || wasRenewed ? 'nothing' : renewsNow ? 'rotate' : 'install';
     const isOwnVersion = isChosen && guess.isOwnVersion;
     const recovered = await client.recover({ claimId, ...words, backup: id, isOwnVersion, afterwards }, options);
     const { status, conditions } = recovered.ownership;
-    const isAsked = recovered.doubt === undefined && status === 'installed' && (!isShown || conditions !== undefined);
-    backups.push({ ...recovered, wasRenewed, openedWith: isAsked ? words : null });
+    const waits = recovered.doubt === undefined && status === 'installed' && (!renewsNow || conditions !== undefined);
+    backups.push({ ...recovered, wasRenewed, isConfirmed: isShown, openedWith: waits ? words : null });
     return recovered;
   };
   const status = () => client.claimStatus(claimId, options);

@@ -4,7 +4,7 @@ import type { ClaimOverview, DeviceOverview, FederationView } from '@wardkeep/cl
 import { ErrorNotice, Icon, LeaveQuestion, Page, SectionCard, errorCode, isPendingError } from '@wardkeep/ui';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Link } from 'react-router';
+import { Link, useNavigate } from 'react-router';
 import { portalClient } from '../device/client.js';
 import { StorageWarning } from '../shell/storage-warning.js';
 import { OfferList } from './conditions-choice.js';
@@ -20,6 +20,7 @@ import { titleOf } from './secret-display.js';
 import { useAnswered } from './stored-answers.js';
 import { UnavailableNotice } from './unavailable-notice.js';
 import { UnmatchedNotice } from './unmatched-notice.js';
+import { useFinishing } from './use-finishing.js';
 
 const keysOf = ({ backupId, secrets }: OpenedBackup): string[] => secrets.map((_, at) => `${backupId}/${String(at)}`);
 
@@ -121,19 +122,24 @@ export function RecoveredPage(props: {
   const queries = useQueryClient();
   // The cached status is from before the guess.
   useEffect(() => () => queries.removeQueries({ queryKey: ['claim', claimId] }), [queries, claimId]);
-  // It outlives this page. If it fails, the start page keeps offering the recovery.
-  const { mutate: finish, error } = useMutation({
-    mutationFn: async (saved: readonly OpenedBackup[]) => {
-      for (const { backupId, manifestId } of saved)
-        await portalClient().finishRecovery({ claimId, backupId, manifestId });
-    },
-    onSuccess: () => queries.invalidateQueries({ queryKey: ['claim', claimId] }),
-    networkMode: 'always',
-    gcTime: 0,
-  });
+  const replace = (...renewed: readonly OpenedBackup[]): void =>
+    setOpened((before) => ({
+      ...before,
+      backups: before.backups.map((each) => renewed.find(({ backupId }) => backupId === each.backupId) ?? each),
+    }));
+  // If it fails, the start page keeps offering the recovery.
+  const { mutate: finish, error, isPending } = useFinishing(claimId, (renewed) => replace(...renewed));
+  const [isDone, setDone] = useState(false);
+  const isSaved = isKept || isDone;
   useEffect(() => {
-    if (isKept) finish(backups);
-  }, [isKept, backups, finish]);
+    if (isSaved) finish(backups);
+  }, [isSaved, backups, finish]);
+  const waiting = backups.filter(({ lock, openedWith }) => lock === 'name' && openedWith !== null);
+  const navigate = useNavigate();
+  const isOver = isDone && waiting.length === 0;
+  useEffect(() => {
+    if (isOver) void navigate('/backups');
+  }, [isOver, navigate]);
   const { mutate: refresh, error: refreshError } = useMutation({
     mutationFn: async () => {
       const latest = await portalClient().claimStatus(claimId);
@@ -150,13 +156,10 @@ export function RecoveredPage(props: {
   }, [stoppedBy, refresh]);
   const add = (more: Opened): void =>
     setOpened((before) => ({ ...more, backups: [...before.backups, ...more.backups] }));
-  const replace = (renewed: OpenedBackup): void =>
-    setOpened((before) => ({
-      ...before,
-      backups: before.backups.map((each) => (each.backupId === renewed.backupId ? renewed : each)),
-    }));
-  const unrenewed = backups.filter(({ openedWith }) => openedWith !== null);
-  const unconfirmed = unrenewed.filter(({ ownership }) => ownership.conditions === undefined);
+  const unrenewed = backups.filter((each) => each.openedWith !== null && (isSaved || !waiting.includes(each)));
+  const unconfirmed = unrenewed.filter(
+    ({ ownership, isConfirmed }) => !isConfirmed && ownership.conditions === undefined,
+  );
   const unchosen = unrenewed.filter(({ ownership }) => ownership.conditions !== undefined);
   const ownsNone = backups.every(({ wasRenewed, ownership }) => !wasRenewed && ownership.status === 'unchanged');
   const isAllDoubted = backups.every(({ doubt }) => doubt !== undefined);
@@ -206,20 +209,28 @@ export function RecoveredPage(props: {
           </Button>
         )}
         {/* Her word counts only once every secret was shown, copied or downloaded. */}
-        <Button
-          size="lg"
-          variant={isAllDoubted ? 'filled' : 'default'}
-          component={Link}
-          to="/backups"
-          data-sure={isSeen}
-          onClick={() => {
-            if (isSeen) finish(backups);
-          }}
-        >
-          {t('recovered.done')}
-        </Button>
+        {isDone && unconfirmed.length + unchosen.length > 0 ? null : (
+          <Button
+            size="lg"
+            variant={isAllDoubted || waiting.length > 0 ? 'filled' : 'default'}
+            component={Link}
+            to="/backups"
+            data-sure={isSeen}
+            loading={isPending && waiting.length > 0}
+            onClick={(event) => {
+              if (!isSeen) return;
+              if (waiting.length === 0) return finish(backups);
+              // The page stays until these are renewed, and a second press tries again.
+              event.preventDefault();
+              if (isSaved) finish(backups);
+              setDone(true);
+            }}
+          >
+            {t('recovered.done')}
+          </Button>
+        )}
       </Stack>
-      <LeaveQuestion what="secret" isNeeded={!isKept} />
+      <LeaveQuestion what="secret" isNeeded={!isSaved} />
     </Page>
   );
 }
