@@ -104,7 +104,7 @@ describe('when an operator reports a death', () => {
   it('shows the notices read-only to a viewer, in Spanish', async () => {
     const visitor = await pageOf('vera', '/deaths');
     await visitor.getByRole('banner').getByLabel('Language').selectOption('es');
-    await expect(visitor.getByText('Nils Nobody, born')).toBeVisible();
+    await expect(visitor.getByText('Nils Nobody')).toBeVisible();
     expect(await findUntranslated(visitor, 'apps/admin')).toEqual([]);
     expect(await visitor.getByRole('textbox').count()).toBe(0);
   });

@@ -200,6 +200,8 @@ describe('when the portal is in dark mode', () => {
   it('gives fields and secondary buttons the same background colour', async () => {
     await page.emulateMedia({ colorScheme: 'dark', reducedMotion: 'reduce' });
     await page.goto(`${federation.home}/#/protect`);
+    // A button under the pointer has another colour.
+    await page.mouse.move(0, 0);
     const grounds = [page.getByLabel(/^Invite code/), page.getByRole('button', { name: 'Upload photo' })];
     for (const part of grounds) {
       expect(await part.evaluate((element) => getComputedStyle(element).backgroundColor)).toBe(DARK_FIELD);

@@ -2,7 +2,6 @@
 import { parseEnvelopeOf, type FedimintWallet } from '@wardkeep/protocol/internal';
 import type { ClaimStatusReport } from '../claimant/claim-status.js';
 import { changeClaim, getStoredClaim } from '../claimant/claim/claim-session.js';
-import { takeOversOf } from '../claimant/claim/erased-secrets.js';
 import type { ClientContext, DeviceState, StoredBackup, StoredClaim } from '../core/index.js';
 import { isDoubtAnswered, isDoubted } from '../owner/doubted.js';
 import { holdsSeed } from './held-wallet.js';

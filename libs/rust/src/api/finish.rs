@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 impl Client {
     /// Records the owner's answer about a backup that `recover` returned with a `doubt`. Enrol her new seed with
-    /// `enrol` first: it needs no invite. The call can be repeated.
+    /// `enrol` first: it needs no invite. The call can be repeated, and stands for `finish_recovery`.
     ///
     /// Returns whether this device has enrolled a new backup for her. If not, tell her that her new wallet is not
     /// protected here.

@@ -225,7 +225,7 @@ pub struct ProtectWalletRequest {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub contact: Option<String>,
     /// Two letters such as `KE`, for a number without its country code. Defaults to the country of the guardians'
-    /// numbers.
+    /// numbers, if they share one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub country: Option<String>,
     /// As written in the owner's identity document. The device remembers it for updates.

@@ -35,8 +35,7 @@ const en = {
     'This claim has already opened a backup under your name. If that was not you, move your funds or change the secret now.',
   words: (words: string): string =>
     `If the claim is not yours, say that first when you call. Guardians can find it by these words: ${words}.`,
-  device:
-    'If a device still holds your backup, open the first link of the same email there, and stop the claim yourself.',
+  device: 'If a device still holds your backup, open Wardkeep there, and stop the claim yourself.',
   call: (needed: number, total: number, rejected: number): string =>
     `Otherwise, ${needed} of your ${total} guardians must reject it. Rejections so far: ${rejected}. Call them, and have your ID ready:`,
   hasRejected: 'has rejected it',
@@ -79,8 +78,7 @@ const es: typeof en = {
     'Esta solicitud ya ha abierto una copia de seguridad a su nombre. Si no fue usted, mueva sus fondos o cambie el secreto ahora.',
   words: (words) =>
     `Si la solicitud no es suya, dígalo nada más llamar. Los guardianes pueden encontrarla por estas palabras: ${words}.`,
-  device:
-    'Si aún tiene un dispositivo con su copia de seguridad, abra en él el primer enlace del mismo correo y detenga la solicitud.',
+  device: 'Si aún tiene un dispositivo con su copia de seguridad, abra Wardkeep en él y detenga la solicitud.',
   call: (needed, total, rejected) =>
     `Si no, hace falta el rechazo de ${needed} de sus ${total} guardianes. Rechazos hasta ahora: ${rejected}. Llámelos con su documento de identidad a mano:`,
   hasRejected: 'la ha rechazado',

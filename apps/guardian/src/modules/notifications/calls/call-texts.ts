@@ -6,6 +6,7 @@ interface CallTexts {
   readonly reasons: Readonly<Record<CalledClaim | CalledChange, string>>;
   /** Several owners may share a phone. */
   readonly whose: (name: string) => string;
+  readonly opened: string;
   readonly pause: string;
   readonly ask: string;
 }
@@ -23,6 +24,7 @@ const en: CallTexts = {
     erasing: 'We were asked to erase an old backup of yours.',
   },
   whose: (name) => `This is for ${name}.`,
+  opened: 'It has already been opened. Unless that was you, move your money to a new wallet now.',
   pause: 'To object, pause it with this link and call me:',
   ask: 'If that was not you, call me today.',
 };
@@ -41,6 +43,7 @@ const es: CallTexts = {
     erasing: 'Nos han pedido borrar una copia antigua suya.',
   },
   whose: (name) => `Este mensaje es para ${name}.`,
+  opened: 'Ya se ha abierto. Si no fue usted, pase ahora su dinero a un monedero nuevo.',
   pause: 'Para oponerse, pause la solicitud con este enlace y llámeme:',
   ask: 'Si no fue usted, llámeme hoy.',
 };
@@ -53,6 +56,8 @@ export function renderCall(call: {
   readonly reasons: readonly (CalledClaim | CalledChange)[];
   /** The claimed name. A node knows none without a claim. */
   readonly name: string | null;
+  /** Whether the claim has opened a backup. */
+  readonly isOpened: boolean;
   /** Null without a claim. It comes last, where no full stop can join it. */
   readonly pauseUrl: string | null;
 }): string {
@@ -61,6 +66,7 @@ export function renderCall(call: {
     texts.from(call.guardian, call.federation),
     ...(call.name === null ? [] : [texts.whose(call.name)]),
     ...call.reasons.map((reason) => texts.reasons[reason]),
+    ...(call.isOpened ? [texts.opened] : []),
     ...(call.pauseUrl === null ? [texts.ask] : [texts.pause, call.pauseUrl]),
   ].join(' ');
 }

@@ -74,6 +74,17 @@ describeOnBothEngines('the task “Tell the owner”', (databases) => {
     expect(await her.ada.daysLeft(built, wallet)).toBe(days + 7);
   });
 
+  it('says so if the backup has been opened before the guardian has written', async () => {
+    const built = await approvedHere();
+    await node.approve(built.claim.id, 0);
+    const text = async () => (await calls())[0]?.messages[0]?.text;
+    expect(await text()).not.toContain('already been opened');
+    await her.after();
+    await her.after(8 * DAY);
+    expect(await her.ada.release(built, wallet)).toBe('ok');
+    expect(await text()).toContain('already been opened');
+  });
+
   it('goes to a guardian who admits heirs, in the owner’s language', async () => {
     await change(2, planWith(HERS, 'es'));
     const built = await her.heirs.claim();

@@ -30,6 +30,7 @@ const TOLD_MS = 100 * 366 * 86_400_000;
 interface Waiting extends Omit<OwnerCall, 'messages'> {
   readonly numbers: readonly OwnerNumber[];
   readonly name: string | null;
+  readonly isOpened: boolean;
   /** Empty for a claim. */
   readonly changes: readonly ChangeCall[];
 }
@@ -64,11 +65,11 @@ export class OwnerCallsService {
     if (waiting.length === 0) return [];
     const membership = await this.federation.current();
     const from = { guardian: this.federation.self(membership).name, federation: membership.name };
-    return waiting.map(({ id, claimId, reasons, at, numbers, name }) => ({
+    return waiting.map(({ id, claimId, reasons, at, numbers, name, isOpened }) => ({
       ...{ id, claimId, reasons, at },
       messages: numbers.map(({ number, language }) => {
         const pauseUrl = claimId === null ? null : this.pauseLinks.urlOf(claimId, `phone/${number}`, language);
-        return { number, text: renderCall({ ...from, language, reasons, name, pauseUrl }) };
+        return { number, text: renderCall({ ...from, language, reasons, name, isOpened, pauseUrl }) };
       }),
     }));
   }
@@ -108,7 +109,8 @@ export class OwnerCallsService {
     const id = this.#idOf([claimId, reason, ...numbers.map(({ number }) => number).sort()]);
     if (await this.nonces.isUsed(TOLD, decodeBase64url(id))) return [];
     const name = await this.#findName(claim);
-    return [{ id, claimId, reasons: [reason], at: claim.opened_at, numbers, name, changes: [] }];
+    const isOpened = backups.some(({ state }) => state.status === 'released');
+    return [{ id, claimId, reasons: [reason], at: claim.opened_at, numbers, name, isOpened, changes: [] }];
   }
 
   /** Normalised, so that the claimant cannot write into the message, and without the date of birth. */
@@ -122,6 +124,7 @@ export class OwnerCallsService {
       id: this.#idOf(changes.map(({ statementId }) => statementId)),
       claimId: null,
       name: null,
+      isOpened: false,
       reasons: CALLED_CHANGES.filter((change) => changes.some((each) => each.changes.includes(change))),
       at: Math.min(...changes.map(({ at }) => at)),
       numbers: await this.people.findOwnerNumbers(changes.toReversed().flatMap(({ policyIds }) => policyIds)),
