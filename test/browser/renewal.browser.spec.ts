@@ -135,7 +135,7 @@ it('warns that a change ends an unfinished renewal', async () => {
   await openBackupPage('family');
   await press('Block all claims after my death');
   await lookAt('Your unfinished renewal of this backup', 'renewal-consent');
-  await expect(page.getByText('Heirs can no longer claim')).toBeVisible();
+  await expect(page.getByText('An appointed person can no longer claim')).toBeVisible();
   await press('Make these changes');
   await expect(page.getByText('Nobody can claim this backup')).toBeVisible();
 });
