@@ -1,4 +1,4 @@
-// @tier ci
+// @tier full
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import {
   checkUp,

@@ -1,4 +1,4 @@
-// @tier ci
+// @tier full
 /** A backup waits for a guardian while the owner's life goes on. */
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import * as client from '@wardkeep/client/internal';

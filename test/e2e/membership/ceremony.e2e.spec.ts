@@ -1,4 +1,4 @@
-// @tier ci
+// @tier full
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { join, openFederation } from '@wardkeep/client/internal';
 import '@wardkeep/testing';

@@ -1,4 +1,4 @@
-// @tier ci
+// @tier full
 /** The command line's advice to an owner and a claimant whose devices saw a reshare that a restore has forgotten. */
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { writeFileSync } from 'node:fs';

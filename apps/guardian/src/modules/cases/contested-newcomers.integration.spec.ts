@@ -1,4 +1,4 @@
-// @tier ci
+// @tier full
 import { afterAll, expect, it } from '@jest/globals';
 import type { CaseView } from '@wardkeep/operator';
 import { signStatement } from '@wardkeep/protocol/internal';

@@ -1,4 +1,4 @@
-// @tier ci
+// @tier full
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { backUpNode } from '../../node/back-up-node.js';
 import { restoreNode } from '../../node/restore-node.js';
