@@ -1,15 +1,15 @@
 // @tier full
 import { expect, test } from '@jest/globals';
-import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
-import { ROOT } from '#scripts/processes.mjs';
-import { launchChromium, Person } from './harness/index.js';
+import { RunningFederation } from '../e2e/harness/index.js';
+import { addOperator, launchChromium, Person } from './harness/index.js';
 
 test('a masked field keeps every pasted line, joined as a person would type them', async () => {
+  const federation = await RunningFederation.found({ inProcess: true, guardians: 3 });
   const browser = await launchChromium();
   try {
+    await addOperator(federation.at(1));
     const person = await Person.with(browser, { permissions: ['clipboard-read', 'clipboard-write'] });
-    const page = await person.open(pathToFileURL(join(ROOT, 'apps/portal/emergency/dist/index.html')).href);
+    const page = await person.open(federation.at(1).adminUrl);
     const field = page.locator('input[type=password]');
     await field.fill('the ');
     await page.evaluate(() => navigator.clipboard.writeText('red canoe \r\n\r\nof Uncle Ben\n'));
@@ -18,5 +18,6 @@ test('a masked field keeps every pasted line, joined as a person would type them
     await expect(page.locator('input[value="the red canoe of Uncle Ben"]')).toBeVisible();
   } finally {
     await browser.close();
+    await federation.close();
   }
 });
