@@ -219,10 +219,10 @@ export function RecoveredPage(props: {
             loading={isPending && waiting.length > 0}
             onClick={(event) => {
               if (!isSeen) return;
-              if (waiting.length === 0) return finish(backups);
+              if (waiting.length === 0 || isSaved) finish(backups);
+              if (waiting.length === 0) return;
               // The page stays until these are renewed, and a second press tries again.
               event.preventDefault();
-              if (isSaved) finish(backups);
               setDone(true);
             }}
           >
