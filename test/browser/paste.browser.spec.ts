@@ -14,8 +14,11 @@ test('a masked field keeps every pasted line, joined as a person would type them
     await field.fill('the ');
     await page.evaluate(() => navigator.clipboard.writeText('red canoe \r\n\r\nof Uncle Ben\n'));
     await field.press('ControlOrMeta+v');
-    // React writes the attribute from its state, so this also shows that the page received the text.
-    await expect(page.locator('input[value="the red canoe of Uncle Ben"]')).toBeVisible();
+    await page.getByRole('textbox', { name: 'Username', exact: true }).fill('maria');
+    // What the form sends shows that the page received the text.
+    const sent = page.waitForRequest((request) => request.postData()?.includes('maria') === true);
+    await page.getByRole('button', { name: 'Sign in', exact: true }).click();
+    expect((await sent).postDataJSON()).toMatchObject({ password: 'the red canoe of Uncle Ben' });
   } finally {
     await browser.close();
     await federation.close();
