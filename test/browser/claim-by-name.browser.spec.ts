@@ -1,9 +1,9 @@
 // @tier full
 /** Guardians match claims to backups that are locked by a name, and claimants open them without words. */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { type ClientContext, enrol, previewRenewal, renew } from '@wardkeep/client/internal';
+import { type ClientContext, enrol, nameExecutors, previewRenewal, renew } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
-import { type IdentityInput, kitIdOf } from '@wardkeep/protocol/internal';
+import { DEFAULT_INHERITANCE, EMPTY_PLAN, type IdentityInput, kitIdOf } from '@wardkeep/protocol/internal';
 import type { Browser, Page } from 'playwright-core';
 import { approve, caseOn, claimAs, joinedDevice, untilKnown } from '../e2e/support/claims/index.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
@@ -181,6 +181,29 @@ describe('a member who enrolled and lost her phone today', () => {
     await goHome(page);
     await page.getByText('Continue your recovery').waitFor({ state: 'hidden' });
   });
+});
+
+it('asks about her heir only once she has saved the seed, and renews after her answer', async () => {
+  const [identity, device] = [person('Naomi'), await joinedDevice(federation)];
+  const { named, told } = await nameExecutors(device, [{ identity: person('Eva') }]);
+  const inheritance = { phrase: null, policy: { ...DEFAULT_INHERITANCE, executors: named } };
+  const plan = { ...EMPTY_PLAN, owner: { ...EMPTY_PLAN.owner, contact: NUMBER }, executors: told };
+  const { backupId } = await enrol(device, { identity, lock: 'name', secrets: secretsOf(SEED), inheritance, plan });
+  const { page, claimId } = await claimInPortal(identity);
+  await approve(federation, 2, claimId, identity);
+  await matchAt2(claimId, { kind: 'member', backupId });
+  await approveAndMatch(admin, identity, { member: true });
+  await untilTitle(page, 'Open your backup');
+  expect(await openByName(page)).toBe(SEED);
+  const keep = page.getByRole('button', { name: 'Keep these conditions' });
+  expect(await keep.count()).toBe(0);
+  await reviewer.look(page, 'by-name-unsaved');
+  await followLink(page, 'I have saved everything');
+  await expectText(page, 'Are these your conditions?');
+  await reviewer.look(page, 'by-name-saved');
+  await keep.click();
+  await expectTitle(page, 'My backups');
+  expect((await caseOn(federation, 1, claimId)).backups).toContainEqual(expect.objectContaining({ backupVersion: 2 }));
 });
 
 describe('a member whom guardians match later, on her number alone', () => {
