@@ -154,8 +154,11 @@ export function RecoveredPage(props: {
   useEffect(() => {
     if (stoppedBy !== null) refresh();
   }, [stoppedBy, refresh]);
-  const add = (more: Opened): void =>
+  const add = (more: Opened): void => {
+    // Her word was about the secrets that she had seen.
+    setDone(false);
     setOpened((before) => ({ ...more, backups: [...before.backups, ...more.backups] }));
+  };
   const unrenewed = backups.filter((each) => each.openedWith !== null && (isSaved || !waiting.includes(each)));
   const unconfirmed = unrenewed.filter(
     ({ ownership, isConfirmed }) => !isConfirmed && ownership.conditions === undefined,
