@@ -184,7 +184,7 @@ describe('a member who enrolled and lost her phone today', () => {
 });
 
 it('asks about her heir only once she has saved the seed, and renews after her answer', async () => {
-  const [identity, device] = [person('Naomi'), await joinedDevice(federation)];
+  const [identity, device] = [person('Lydia'), await joinedDevice(federation)];
   const { named, told } = await nameExecutors(device, [{ identity: person('Eva') }]);
   const inheritance = { phrase: null, policy: { ...DEFAULT_INHERITANCE, executors: named } };
   const plan = { ...EMPTY_PLAN, owner: { ...EMPTY_PLAN.owner, contact: NUMBER }, executors: told };
