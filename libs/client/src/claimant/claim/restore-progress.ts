@@ -102,7 +102,7 @@ export function idsOfNewKeys({ owners, backups, claims }: DeviceState, claim: St
   return backups.filter(({ ownerKey }) => keys.has(ownerKey)).map(({ backupId }) => backupId);
 }
 
-export const makerOf = ({ manifest }: AgreedBackup): string => manifest.body.header.ownerKey;
+export const makerOf = ({ manifest }: AgreedBackup) => manifest.body.header.ownerKey;
 const idOf = ({ manifest }: Pick<AgreedBackup, 'manifest'>): string => manifest.body.header.backupId;
 
 /** Once a recovery has opened a listed version, leaves out the backups of which its key made no version. */

@@ -4,6 +4,7 @@ import type { ClientContext, DeviceState, JoinedFederation } from '../../core/in
 import { collectHealth } from '../../owner/health/request.js';
 import { getOwnerKey, type DeviceOwnerKey } from '../../owner/owner-key.js';
 import type { AgreedBackup } from './query-claim.js';
+import { makerOf } from './restore-progress.js';
 
 /**
  * Leaves out the versions of each key that t guardians report as overridden. A thief may have a copy of such a key, so its
@@ -17,7 +18,6 @@ export async function unreportedVersions(
   state: DeviceState,
   held: readonly AgreedBackup[],
 ): Promise<AgreedBackup[]> {
-  const makerOf = ({ manifest }: AgreedBackup) => manifest.body.header.ownerKey;
   const reported = new Set<string>();
   for (const ownerKey of new Set(held.map(makerOf))) {
     const owner = getOwnerKey(state, { federationId: federation.federationId, ownerKey });
