@@ -48,7 +48,7 @@ export interface ClaimantFacts {
   readonly voidedBy?: VoidingCause | undefined;
   /** Whether the claim can only reach older versions, which open to new claims alone. */
   readonly needsNewClaim?: boolean;
-  /** Whether a recovery can open no backup, because the one matched to it is deleted or renamed. */
+  /** Whether a recovery can open no backup, because the one matched to it is deleted, renamed or matched to a later claim. */
   readonly isGone?: boolean;
   /** From `hasUnmatched`. */
   readonly hasUnmatched?: boolean;

@@ -203,6 +203,22 @@ describeOnBothEngines('a backup that is locked by a name', (databases) => {
     expect(findClaimantStep(claimantFactsOf(snapshot, now), now)).toMatchObject({ event });
   });
 
+  it('mails a recovery that a later one has ended neither a date nor news of a restore', async () => {
+    await node.sayAs('ada', 'deletion', { backupId: idOf(withSentence), nonce: 'A'.repeat(43) });
+    const lostAt = (node.clock.time += 60 * DAY);
+    const matched = async () => {
+      node.clock.time += DAY;
+      const built = await node.openClaim();
+      expect(await voteWith(built, kit(), lostAt)).toBe('ok');
+      await othersMatch(built, 'kit', { lostAt });
+      return built.claim.id;
+    };
+    const first = await matched();
+    await matched();
+    const [snapshot, now] = [await node.get(ClaimStatusService).get(node.db, first), node.clock.now()];
+    expect(findClaimantStep(claimantFactsOf(snapshot, now), now)).toMatchObject({ event: 'missing-backup' });
+  });
+
   it('tells guardians if the slip of a backup has been cancelled since', async () => {
     const invite = { invite_id: 'S'.repeat(22), issuer_index: 1 };
     const terms = { token_key: 'T'.repeat(43), uses: 1, quota_bytes: 1, created_at: 1, expires_at: 2 };

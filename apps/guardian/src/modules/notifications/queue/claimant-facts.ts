@@ -67,7 +67,8 @@ export function claimantFactsOf(snapshot: ClaimSnapshot, now: number): ClaimantF
     hasUnmatched: hasUnmatched(state, snapshot.backups),
     isGone: isGone(snapshot),
     claimAgainAt: isApproved ? earliest(...withoutUnmatched(snapshot.backups).map((each) => each.claimAgainAt)) : null,
-    needsNewClaim: backupsNeedingNewClaim(state, snapshot.backups).length > 0,
+    needsNewClaim:
+      !snapshot.backups.some(isWithLaterClaim) && backupsNeedingNewClaim(state, snapshot.backups).length > 0,
     isDeclined: isApproved && claim.kind === 'inheritance' && areAllDeclined(heirsProgressOf(snapshot, now).backups),
     hasOverride: facts.overrides.length > 0,
     ...shownDispute(snapshot, now),
@@ -75,10 +76,12 @@ export function claimantFactsOf(snapshot: ClaimSnapshot, now: number): ClaimantF
   };
 }
 
+const isWithLaterClaim = ({ unclaimable }: BackupSnapshot): boolean => unclaimable === 'later-claim';
+
 function isGone(snapshot: ClaimSnapshot): boolean {
   const { claim, state, backups } = snapshot;
   if (claim.kind !== 'recovery' || backups.some(({ isClaimable }) => isClaimable)) return false;
-  return goneAfterMatch(state, backups, lossViewerOf(snapshot)).length > 0;
+  return backups.some(isWithLaterClaim) || goneAfterMatch(state, backups, lossViewerOf(snapshot)).length > 0;
 }
 
 function findRestore({ membership, state: { approvedAt } }: ClaimSnapshot): ClaimantFacts['afterRestore'] {
