@@ -9,7 +9,7 @@ import { findNodes } from './find-nodes.js';
 import { code, page, table } from './markdown.js';
 import { findDeclaration, required, sourcesOf } from './source.js';
 
-type Command = ReturnType<typeof buildProgram>;
+type Command = Awaited<ReturnType<typeof buildProgram>>;
 
 /** Help texts that many commands share, and that the page prints once. */
 const FILE_FORMATS = { 'Identity file': IDENTITY_HELP, 'Policy file': POLICY_HELP };
@@ -21,8 +21,8 @@ const descendantsOf = (command: Command): Command[] =>
 const sentence = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
 const fenced = (text: string): string => `\`\`\`text\n${text.trimEnd()}\n\`\`\``;
 
-export function cliPage(): string {
-  const program = buildProgram({} as Parameters<typeof buildProgram>[0]);
+export async function cliPage(): Promise<string> {
+  const program = await buildProgram({} as Parameters<typeof buildProgram>[0]);
   const overview = program.commands.map((each) => [
     `[${code(each.name())}](${anchorOf(pathOf(each))})`,
     each.description(),

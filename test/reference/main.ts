@@ -7,7 +7,7 @@ import { PAGES, REFERENCE } from './pages.js';
 
 for (const [name, render] of Object.entries(PAGES)) {
   try {
-    writeFileSync(join(REFERENCE, name), render());
+    writeFileSync(join(REFERENCE, name), await render());
   } catch (error) {
     process.stderr.write(`${name}: ${(error as Error).message}\n`);
     process.exitCode = 1;

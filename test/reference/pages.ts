@@ -13,7 +13,7 @@ import { webhooksPage } from './webhooks.js';
 export const REFERENCE = join(ROOT, 'docs/reference');
 
 /** Renders each file. A renderer throws if an item has no description. */
-export const PAGES: Readonly<Record<string, () => string>> = {
+export const PAGES: Readonly<Record<string, () => string | Promise<string>>> = {
   'cli.md': cliPage,
   'conditions.md': conditionsPage,
   'configuration.md': configurationPage,

@@ -12,8 +12,8 @@ import { commentOf, describe as describeItem } from './source.js';
 const read = (name: string): string => readFileSync(join(REFERENCE, name), 'utf8');
 
 describe('the generated reference', () => {
-  it.each(Object.keys(PAGES))('has a current %s (run `npm run docs:reference` if not)', (name) => {
-    expect(read(name)).toBe(PAGES[name]!());
+  it.each(Object.keys(PAGES))('has a current %s (run `npm run docs:reference` if not)', async (name) => {
+    expect(read(name)).toBe(await PAGES[name]!());
   });
 
   it('has a current alert rule for each condition', () => {

@@ -16,7 +16,7 @@ function leaves(command: Command, path: string[] = []): [string, Command][] {
   if (command.commands.length === 0) return [[path.join(' '), command]];
   return command.commands.flatMap((child) => leaves(child, [...path, child.name()]));
 }
-const program = buildProgram({ terminal: fakeTerminal(), signal, report: () => undefined });
+const program = await buildProgram({ terminal: fakeTerminal(), signal, report: () => undefined });
 const COMMANDS = leaves(program);
 
 describe('when a command is called wrongly', () => {

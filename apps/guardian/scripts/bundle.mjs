@@ -7,18 +7,19 @@ import { fileURLToPath } from 'node:url';
 import { moduleListOf, packagesOf } from '../../../scripts/bundled-packages.mjs';
 import { ROOT } from '../../../scripts/processes.mjs';
 import { writeStamp } from '../../../scripts/stamp.mjs';
+import { importDirectly } from './direct-imports.mjs';
 import { LEFT_OUT } from './left-out.mjs';
 
 /** Program names by package folder. */
 const PROGRAMS = { guardian: 'wardkeep-guardian', cli: 'wardkeep' };
 
-/** Keeps `import.meta.url` of our own modules at their unbundled location, so that they still find neighbouring files. */
-const ownUrls = (outdir) => ({
-  name: 'own-urls',
+/** Rewrites our own modules. Their `import.meta.url` stays at the unbundled location, so that they still find neighbouring files. */
+const ownModules = (outdir) => ({
+  name: 'own-modules',
   setup({ onLoad }) {
     onLoad({ filter: /[/\\](apps|libs)[/\\][^/\\]+[/\\]dist[/\\].*\.js$/ }, async ({ path }) => {
       const url = `new URL(${JSON.stringify(relative(outdir, path))}, import.meta.url).href`;
-      const text = await readFile(path, 'utf8');
+      const text = importDirectly(await readFile(path, 'utf8'));
       return { contents: text.replaceAll('import.meta.url', url), loader: 'js' };
     });
   },
@@ -72,7 +73,7 @@ for (const [folder, program] of Object.entries(PROGRAMS)) {
     external: LEFT_OUT,
     // Its main file is UMD, whose `require` calls a bundler cannot follow.
     alias: { 'jsonc-parser': 'jsonc-parser/lib/esm/main.js' },
-    plugins: [ownUrls(outdir), optionalPackages],
+    plugins: [ownModules(outdir), optionalPackages],
     banner: {
       js: "import { createRequire as createBundleRequire } from 'node:module';\nconst require = createBundleRequire(import.meta.url);",
     },

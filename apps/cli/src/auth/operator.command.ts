@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import type { Command } from 'commander';
-import { z } from 'zod';
+import * as z from 'zod';
 import { CliError } from '../command/cli-error.js';
 import { defineCommand, oneOf, type Session, type CommandOutcome } from '../command/define-command.js';
 import { readNewPassphrase } from '../input/ask-secret.js';
@@ -18,9 +18,7 @@ const PASSWORD_OPTIONS = {
 
 const passwordFields = { passwordFile: z.string().optional(), generate: z.boolean().default(false) };
 
-export function addOperatorCommands(program: Command, session: Session): void {
-  const group = program.command('operator').description('manage operator accounts');
-
+export function addOperatorCommands(group: Command, session: Session): void {
   defineCommand(group, session, {
     usage: 'add <name>',
     args: ['login name of the new operator'],

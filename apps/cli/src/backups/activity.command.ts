@@ -1,8 +1,8 @@
 import { checkUp, readState, type CheckUpResult, type StoredBackup } from '@wardkeep/client/internal';
 import { parseEnvelope, parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
-import { z } from 'zod';
-import { defineCommand, failingWith, type Session } from '../command/define-command.js';
+import * as z from 'zod';
+import { defineAction, failingWith, type Session } from '../command/define-command.js';
 import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';
 import { formatTime } from '../terminal/time.js';
 import { findUnknownClaimsError, claimViews } from './check-up.view.js';
@@ -23,10 +23,8 @@ const OWNER_ACTIONS: Readonly<Record<string, string>> = Object.freeze({
   deletion: 'you signed a deletion; wardkeep check-up shows whether it counts',
 });
 
-export function addActivityCommand(program: Command, session: Session): void {
-  defineCommand(program, session, {
-    usage: 'activity',
-    summary: 'list the events on your backups, oldest first: your own actions, claims and death notices',
+export function defineActivityCommand(command: Command, session: Session): void {
+  defineAction(command, session, {
     help: 'Runs a check-up to get the claims from the guardians.',
     options: { ...STATE_OPTION },
     schema: z.strictObject({ state: stateField }),

@@ -7,9 +7,9 @@ import {
   readState,
 } from '@wardkeep/client/internal';
 import type { Command } from 'commander';
-import { z } from 'zod';
+import * as z from 'zod';
 import { CliError } from '../command/cli-error.js';
-import { defineCommand, type Session } from '../command/define-command.js';
+import { defineAction, type Session } from '../command/define-command.js';
 import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';
 import { acceptLossField, confirmSideEffect } from './consent.js';
 
@@ -20,12 +20,12 @@ const NO_NEW_BACKUP = {
 };
 const UNPROTECTED = 'NOT PROTECTED: this folder has no backup of your new wallet. Make one: wardkeep enrol';
 
-/** `answer`. */
-export function addAnswerCommand(program: Command, session: Session): void {
-  defineCommand(program, session, {
-    usage: 'answer <answer>',
-    args: ['mine; moved if you have moved your funds; not-mine for a doubted backup that is someone else’s'],
-    summary: 'say that a recovery from another device is yours, or end the warning that a backup was opened',
+export function defineAnswerCommand(command: Command, session: Session): void {
+  command.argument(
+    '<answer>',
+    'mine; moved if you have moved your funds; not-mine for a doubted backup that is someone else’s',
+  );
+  defineAction(command, session, {
     help: 'The answer stays in this folder, and guardians do not hear of it, except that moved closes a backup which you recovered with a doubt. To stop a claim, use veto.',
     options: {
       ...STATE_OPTION,

@@ -1,9 +1,9 @@
 import { type BeneficiaryEffects, changePolicyChecked, previewBeneficiaryChange } from '@wardkeep/client/internal';
 import type { InheritancePolicy } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
-import { z } from 'zod';
+import * as z from 'zod';
 import { CliError } from '../command/cli-error.js';
-import { defineCommand, type Session } from '../command/define-command.js';
+import { defineAction, type Session } from '../command/define-command.js';
 import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';
 import { IDENTITY_HELP, readIdentity } from '../input/identity.js';
 import { requireOneStandardInput } from '../input/read-input.js';
@@ -39,10 +39,8 @@ function nobodyLines(heirs: InheritancePolicy | undefined): string[] {
     : ['No heir remains, so nobody can claim this backup after your death.'];
 }
 
-export function addBeneficiaryCommand(program: Command, session: Session): void {
-  defineCommand(program, session, {
-    usage: 'beneficiary',
-    summary: 'add, remove or replace an heir of a backup',
+export function defineBeneficiaryCommand(command: Command, session: Session): void {
+  defineAction(command, session, {
     help: `All other conditions stay. To give contact details, or to name a guardian, use wardkeep policy set.\nIf the backup has no heirs yet, use wardkeep renew --leave-to.\n${IDENTITY_HELP}`,
     options: {
       ...STATE_OPTION,

@@ -1,5 +1,5 @@
 import { dayOf, type ChangePreview, type Difference, type UnknownReason } from '@wardkeep/client/internal';
-import { z } from 'zod';
+import * as z from 'zod';
 import { CliError } from '../command/cli-error.js';
 import { joinLines } from '../terminal/safe-terminal.js';
 import type { Terminal } from '../terminal/terminal.js';

@@ -17,7 +17,7 @@ import {
   type RecoveryPolicy,
 } from '@wardkeep/protocol/internal';
 import { basename } from 'node:path';
-import { z } from 'zod';
+import * as z from 'zod';
 import { CliError } from '../command/cli-error.js';
 import { oneOf, wholeNumber } from '../command/define-command.js';
 import { readMemorable, readPassphrase } from '../input/ask-secret.js';

@@ -19,12 +19,12 @@ import {
 } from '@wardkeep/client/internal';
 import { withOwnerContact, type FederationId } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
-import { z } from 'zod';
+import * as z from 'zod';
 import { CliError } from '../command/cli-error.js';
-import { defineCommand, type Call, type Session, type CommandOutcome } from '../command/define-command.js';
+import { defineAction, type Call, type Session, type CommandOutcome } from '../command/define-command.js';
 import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';
 import { IDENTITY_HELP } from '../input/identity.js';
-import { otherItemLines } from '../notifications/mail.command.js';
+import { otherItemLines } from '../notifications/mail-advice.js';
 import { chooseOwnBackup, choosePending, OWN_BACKUP_OPTION, pathsOf } from './choose-backup.js';
 import { askingAboutClaims } from './open-claims.js';
 import { ACCEPT_LOSS_OPTION, acceptLossField, askConsent, confirmSideEffect } from './consent.js';
@@ -44,7 +44,7 @@ import {
   withUntestedPhrase,
 } from './leave-to.js';
 import { confirmSimilarName } from './misspelt-name.js';
-import { showNameChanges } from './name.command.js';
+import { showNameChanges } from './name-changes.js';
 import { resolvePolicy } from './policy-conversion.js';
 import { POLICY_HELP } from './policy-file.js';
 import { outcome, withAdvice } from './enrol.view.js';
@@ -71,11 +71,8 @@ const renewalSchema = z.strictObject({
   resume: z.boolean().default(false),
 });
 
-/** `enrol` and `renew`. */
-export function addEnrolCommands(program: Command, session: Session): void {
-  defineCommand(program, session, {
-    usage: 'enrol',
-    summary: 'back up secrets with the federation that you joined, for yourself or your heirs',
+export function defineEnrolCommand(command: Command, session: Session): void {
+  defineAction(command, session, {
     help: `${IDENTITY_HELP}\n${POLICY_HELP}\n${RESUME_HELP}`,
     options: {
       ...STATE_OPTION,
@@ -120,10 +117,10 @@ export function addEnrolCommands(program: Command, session: Session): void {
       }
     },
   });
+}
 
-  defineCommand(program, session, {
-    usage: 'renew',
-    summary: 'replace a backup with a new version, with new keys for every guardian',
+export function defineRenewCommand(command: Command, session: Session): void {
+  defineAction(command, session, {
     help: `Use it to change the secrets or the memorable information, or after a guardian has lost its part. The old version remains until the new one is committed.\nPass every secret that the backup is to keep. The command lists what changes and, on a terminal, asks before anything is lost. Without a terminal it fails instead, unless you pass --accept-loss. It rehearses any memorable information, so guardians mail you.\nThe policy is unchanged unless you pass --policy-file.\n${IDENTITY_HELP}\n${POLICY_HELP}\n${RESUME_HELP}`,
     options: {
       ...STATE_OPTION,

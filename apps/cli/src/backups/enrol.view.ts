@@ -5,7 +5,7 @@ import {
   type VaultShareInspection,
 } from '@wardkeep/client/internal';
 import type { CommandOutcome } from '../command/define-command.js';
-import { enrolledMailLines } from '../notifications/mail.command.js';
+import { enrolledMailLines } from '../notifications/mail-advice.js';
 import type { Terminal } from '../terminal/terminal.js';
 import { pathsOf } from './choose-backup.js';
 import type { BackupInput } from './enrol-options.js';

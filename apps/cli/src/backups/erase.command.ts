@@ -1,15 +1,13 @@
 import { requestErasure } from '@wardkeep/client/internal';
 import type { Command } from 'commander';
-import { z } from 'zod';
-import { defineCommand, type Session } from '../command/define-command.js';
+import * as z from 'zod';
+import { defineAction, type Session } from '../command/define-command.js';
 import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';
 import { chooseOwnBackup, OWN_BACKUP_OPTION } from './choose-backup.js';
 import { meetingAdvice } from './closed.view.js';
 
-export function addEraseCommand(program: Command, session: Session): void {
-  defineCommand(program, session, {
-    usage: 'erase',
-    summary: 'ask the guardians to erase a deleted backup, or the earlier versions of a renewed one',
+export function defineEraseCommand(command: Command, session: Session): void {
+  defineAction(command, session, {
     help: 'The request erases nothing, because a thief could make it too. Meet your guardians with your ID, and they sign. check-up shows how far they are.',
     options: { ...STATE_OPTION, ...OWN_BACKUP_OPTION },
     schema: z.strictObject({ state: stateField, backup: z.string().optional() }),

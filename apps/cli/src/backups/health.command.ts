@@ -1,7 +1,7 @@
 import { setTimeout } from 'node:timers/promises';
 import type { BackupHealthResponse } from '@wardkeep/operator';
 import type { Command } from 'commander';
-import { z } from 'zod';
+import * as z from 'zod';
 import { defineCommand, type Session } from '../command/define-command.js';
 import { DIR_OPTION, dirField, consoleOf } from '../node/node-console.js';
 import { healthLines, repairLines } from './health.view.js';

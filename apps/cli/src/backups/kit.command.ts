@@ -2,19 +2,16 @@ import { belongsOnKit, openFederation, recordKit, requireUndoubted } from '@ward
 import { decodeBase64url, utf8 } from '@wardkeep/crypto/internal';
 import { encodePaperCode, identityInputOf, kitIdOf } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
-import { z } from 'zod';
+import * as z from 'zod';
 import { CliError } from '../command/cli-error.js';
-import { defineCommand, type Session } from '../command/define-command.js';
+import { defineAction, type Session } from '../command/define-command.js';
 import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';
 import { writeNewFile } from '../input/out-file.js';
 import { joinLines } from '../terminal/safe-terminal.js';
 import { chooseOwnBackup, OWN_BACKUP_OPTION } from './choose-backup.js';
 
-/** `kit`. */
-export function addKitCommand(program: Command, session: Session): void {
-  defineCommand(program, session, {
-    usage: 'kit',
-    summary: 'write the kit by which guardians can tell that a backup locked by your name is yours',
+export function defineKitCommand(command: Command, session: Session): void {
+  defineAction(command, session, {
     help: 'Keep the kit away from this machine. It holds no secret, but with papers in your name it leads guardians to release the backup.',
     options: { ...STATE_OPTION, ...OWN_BACKUP_OPTION, '--out <file>': 'new text file for the kit' },
     schema: z.strictObject({ state: stateField, backup: z.string().optional(), out: z.string() }),

@@ -1,5 +1,5 @@
 /** The options of `enrol` and `renew` that choose between her name and her memorable information. */
-import { z } from 'zod';
+import * as z from 'zod';
 import { CliError } from '../command/cli-error.js';
 import { oneOf } from '../command/define-command.js';
 

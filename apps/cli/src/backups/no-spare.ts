@@ -6,7 +6,7 @@ import {
   TooFewGuardiansError,
   openFederation,
 } from '@wardkeep/client/internal';
-import { z } from 'zod';
+import * as z from 'zod';
 import { CliError } from '../command/cli-error.js';
 import type { Call } from '../command/define-command.js';
 

@@ -1,8 +1,8 @@
 import { pendingActsOf, readState, resendAct, undoChange, type PendingAct } from '@wardkeep/client/internal';
 import type { Command } from 'commander';
-import { z } from 'zod';
+import * as z from 'zod';
 import { CliError } from '../command/cli-error.js';
-import { defineCommand, type Session } from '../command/define-command.js';
+import { defineAction, type Session } from '../command/define-command.js';
 import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';
 import { describeAct, pendingActLines } from './pending-acts.view.js';
 
@@ -13,10 +13,8 @@ function getAct(acts: readonly PendingAct[], actId: string): PendingAct {
   return act;
 }
 
-export function addPendingCommand(program: Command, session: Session): void {
-  defineCommand(program, session, {
-    usage: 'pending',
-    summary: 'list what you have sent and too few guardians have confirmed; send it again, or undo it',
+export function definePendingCommand(command: Command, session: Session): void {
+  defineAction(command, session, {
     help: 'A pending request may take effect at any time, and cannot be discarded. Only vetoes are sent again by themselves, with each check-up.',
     options: {
       ...STATE_OPTION,

@@ -7,7 +7,7 @@ import {
   normalizeIdentity,
   plainText,
 } from '@wardkeep/protocol/internal';
-import { z } from 'zod';
+import * as z from 'zod';
 import { CliError } from '../command/cli-error.js';
 import type { Terminal } from '../terminal/terminal.js';
 import { durationField, typedDate } from '../terminal/time.js';

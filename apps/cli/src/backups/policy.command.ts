@@ -7,11 +7,11 @@ import {
 } from '@wardkeep/client/internal';
 import { LIMITS } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
-import { z } from 'zod';
+import * as z from 'zod';
 import { CliError } from '../command/cli-error.js';
 import { defineCommand, type Session } from '../command/define-command.js';
 import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';
-import { mailLines } from '../notifications/mail.command.js';
+import { mailLines } from '../notifications/mail-advice.js';
 import { formatDuration } from '../terminal/time.js';
 import { chooseOwnBackup, OWN_BACKUP_OPTION, pathsOf, warnIfDeleted } from './choose-backup.js';
 import { defineChooseConditions } from './choose-conditions.command.js';
@@ -22,11 +22,7 @@ import { policyFileOf, resolvePolicy } from './policy-conversion.js';
 import { POLICY_HELP, readPolicyFile, type PolicyFile } from './policy-file.js';
 import { policyLines } from './policy.view.js';
 
-export function addPolicyCommands(program: Command, session: Session): void {
-  const group = program
-    .command('policy')
-    .description("show or change a backup's release conditions and notes for guardians");
-
+export function addPolicyCommands(group: Command, session: Session): void {
   defineCommand(group, session, {
     usage: 'show',
     summary: 'show the latest policy stored on this device, without contacting the guardians',

@@ -1,8 +1,8 @@
 import { rehearse, WrongMemorableError, type RehearsalResult } from '@wardkeep/client/internal';
 import type { Command } from 'commander';
-import { z } from 'zod';
+import * as z from 'zod';
 import { CliError } from '../command/cli-error.js';
-import { defineCommand, type Session } from '../command/define-command.js';
+import { defineAction, type Session } from '../command/define-command.js';
 import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';
 import { readMemorable } from '../input/ask-secret.js';
 import { chooseOwnBackup, OWN_BACKUP_OPTION, pathsOf } from './choose-backup.js';
@@ -21,11 +21,8 @@ function requireRight({ outcome, guessesLeft }: RehearsalResult): void {
     throw new CliError('USAGE', 'only heirs can open this item, so it has no memorable information');
 }
 
-/** `rehearse`. */
-export function addRehearseCommand(program: Command, session: Session): void {
-  defineCommand(program, session, {
-    usage: 'rehearse',
-    summary: 'test your memorable information with the guardians, without a claim',
+export function defineRehearseCommand(command: Command, session: Session): void {
+  defineAction(command, session, {
     options: {
       ...STATE_OPTION,
       ...OWN_BACKUP_OPTION,

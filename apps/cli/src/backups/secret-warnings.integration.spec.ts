@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it, jest } from '@jest/globals';
 import { encodeBech32m, fromUtf8, SecretBytes } from '@wardkeep/crypto/internal';
 import { encodeFedimintWallet } from '@wardkeep/protocol/internal';
-import { z } from 'zod';
+import * as z from 'zod';
 import { SecretFiles, writeSecrets, writtenLines } from '../release/secret-files.js';
 import { fakeTerminal } from '../terminal/fake-terminal.fixture.js';
 import { backupFields, readBackup } from './enrol-options.js';

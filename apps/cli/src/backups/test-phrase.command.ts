@@ -1,8 +1,8 @@
 import { readState, testSecretPhrase } from '@wardkeep/client/internal';
 import type { Command } from 'commander';
-import { z } from 'zod';
+import * as z from 'zod';
 import { CliError } from '../command/cli-error.js';
-import { defineCommand, type Session } from '../command/define-command.js';
+import { defineAction, type Session } from '../command/define-command.js';
 import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';
 import { readMemorable } from '../input/ask-secret.js';
 import { pathsOf } from './choose-backup.js';
@@ -13,11 +13,8 @@ const VERDICTS = {
   unknown: 'cannot be tested until you renew it',
 } as const;
 
-/** `test-phrase`. */
-export function addTestPhraseCommand(program: Command, session: Session): void {
-  defineCommand(program, session, {
-    usage: 'test-phrase',
-    summary: "list the backups that a copy of your heirs' phrase opens",
+export function defineTestPhraseCommand(command: Command, session: Session): void {
+  defineAction(command, session, {
     help: 'The phrase stays on this device, and no guess is used. A mismatch is a result, not an error.',
     options: { ...STATE_OPTION, '--phrase-file <file>': "the heirs' phrase (- for stdin; prompts if omitted)" },
     schema: z.strictObject({ state: stateField, phraseFile: z.string().optional() }),

@@ -1,7 +1,7 @@
 import { type CaseView, spellingsOfDeceased } from '@wardkeep/operator';
 import { type IdentityInput, MATCH_GROUNDS, NAME_PROOFS } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
-import { z } from 'zod';
+import * as z from 'zod';
 import { CliError } from '../command/cli-error.js';
 import { defineCommand, oneOf, type Session } from '../command/define-command.js';
 import { IDENTITY_HELP, readIdentity } from '../input/identity.js';

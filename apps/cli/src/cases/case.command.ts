@@ -4,7 +4,7 @@ import { decodeBase64url } from '@wardkeep/crypto/internal';
 import { CASE_FILTERS, hasUnusedOverride } from '@wardkeep/operator';
 import { VOTE_REASONS } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
-import { z } from 'zod';
+import * as z from 'zod';
 import { defineCommand, oneOf, wholeNumber, type Session, type CommandOutcome } from '../command/define-command.js';
 import { defineDeathCommands } from '../inheritance/death-notice.command.js';
 import { DEATH_OPTIONS, deathFields, defineHeirsCommands, readDeath } from '../inheritance/match.command.js';
@@ -42,9 +42,7 @@ const OVERRIDE_STAYS = [
 ];
 
 /** `case …`: the operators' view of claims. */
-export function addCaseCommands(program: Command, session: Session): void {
-  const group = program.command('case').description('review and decide recovery and inheritance claims');
-
+export function addCaseCommands(group: Command, session: Session): void {
   defineCommand(group, session, {
     usage: 'list',
     summary: 'list the claims on this node, newest first',

@@ -2,7 +2,7 @@
 import type { BackupMatchRequest, CaseView } from '@wardkeep/operator';
 import { backupIdField } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
-import { z } from 'zod';
+import * as z from 'zod';
 import { CliError } from '../command/cli-error.js';
 import { defineCommand, type Session } from '../command/define-command.js';
 import { consoleOf, DIR_OPTION, dirField } from '../node/node-console.js';

@@ -1,6 +1,6 @@
 import { LIMITS } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
-import { z } from 'zod';
+import * as z from 'zod';
 import { CliError } from '../command/cli-error.js';
 import { defineCommand, type Session } from '../command/define-command.js';
 import { IDENTITY_HELP } from '../input/identity.js';

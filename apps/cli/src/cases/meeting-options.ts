@@ -1,7 +1,7 @@
 /** Options of the commands that record a meeting with a claimant. */
 import { BIRTH_DATE_PROOFS, type CaseView, inClaimedSpelling, NO_DOCUMENT } from '@wardkeep/operator';
 import { parseDateOfBirth, VOTE_METHODS } from '@wardkeep/protocol/internal';
-import { z } from 'zod';
+import * as z from 'zod';
 import { CliError } from '../command/cli-error.js';
 import { oneOf } from '../command/define-command.js';
 import { readIdentity } from '../input/identity.js';

@@ -1,6 +1,6 @@
 import { statementIdField } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
-import { z } from 'zod';
+import * as z from 'zod';
 import { defineCommand, type Session } from '../command/define-command.js';
 import { DIR_OPTION, dirField, consoleOf } from '../node/node-console.js';
 import { caseOutcome, CLAIM_ARGUMENT, findCase } from './find-case.js';

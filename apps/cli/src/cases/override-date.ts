@@ -1,7 +1,7 @@
 /** Reads the date of an override from `--since`, or asks for it. */
 import { dateChoices, type KeyHistory } from '@wardkeep/operator';
 import { toAsciiDigits } from '@wardkeep/protocol/internal';
-import { z } from 'zod';
+import * as z from 'zod';
 import { CliError } from '../command/cli-error.js';
 import { joinLines } from '../terminal/safe-terminal.js';
 import type { Terminal } from '../terminal/terminal.js';

@@ -1,7 +1,7 @@
 import { type CaseKey, type CaseView, heirsAtDate, type KeyHistory } from '@wardkeep/operator';
 import { backupIdField, LIMITS } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
-import { z } from 'zod';
+import * as z from 'zod';
 import { CliError } from '../command/cli-error.js';
 import { defineCommand, type Session } from '../command/define-command.js';
 import { IDENTITY_HELP } from '../input/identity.js';

@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { z } from 'zod';
+import * as z from 'zod';
 import { defineCommand, type Session } from '../command/define-command.js';
 import { IDENTITY_HELP, readIdentity } from '../input/identity.js';
 import { DIR_OPTION, dirField, consoleOf } from '../node/node-console.js';
@@ -9,9 +9,7 @@ import { listCases } from './find-case.js';
 const VOTE_HELP =
   'Guardians vote with wardkeep case approve or wardkeep case reject, as for any claim. A practice claim releases nothing.';
 
-export function addPracticeCommands(program: Command, session: Session): void {
-  const group = program.command('practice').description('practise a claim with the other guardians');
-
+export function addPracticeCommands(group: Command, session: Session): void {
   defineCommand(group, session, {
     usage: 'open',
     summary: 'open a practice claim on all guardians',

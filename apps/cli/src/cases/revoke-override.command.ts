@@ -1,6 +1,6 @@
 import { actsOnItems, findRevocable, freedActs } from '@wardkeep/operator';
 import type { Command } from 'commander';
-import { z } from 'zod';
+import * as z from 'zod';
 import { CliError } from '../command/cli-error.js';
 import { defineCommand, type Session } from '../command/define-command.js';
 import { consoleOf, DIR_OPTION, dirField } from '../node/node-console.js';

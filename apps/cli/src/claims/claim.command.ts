@@ -1,6 +1,6 @@
 import { restoreDeletedWill, withdrawClaim } from '@wardkeep/client/internal';
 import type { Command } from 'commander';
-import { z } from 'zod';
+import * as z from 'zod';
 import { CONDITIONS_OPTION } from '../backups/choose-conditions.command.js';
 import { CliError } from '../command/cli-error.js';
 import { defineCommand, failingWith, type Session } from '../command/define-command.js';
@@ -17,9 +17,7 @@ import { chooseSpelling, linesBeside } from './spellings.js';
 const CLAIM_OPTION = { '--claim <id>': 'claim id (default: the newest claim in the state folder)' } as const;
 
 /** `claim …`: the claimant's side of recovery and inheritance. */
-export function addClaimCommands(program: Command, session: Session): void {
-  const group = program.command('claim').description('recover a backup after losing a device, or claim an inheritance');
-
+export function addClaimCommands(group: Command, session: Session): void {
   defineOpen(group, session);
   defineJoin(group, session);
   defineAddEvidence(group, session);

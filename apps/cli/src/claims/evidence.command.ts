@@ -2,7 +2,7 @@ import { addEvidence, type DocumentInput, readDocument } from '@wardkeep/client/
 import { EVIDENCE_KINDS, type PdfDoubt, LIMITS, MAX_EVIDENCE_BYTES } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { basename } from 'node:path';
-import { z } from 'zod';
+import * as z from 'zod';
 import { CliError } from '../command/cli-error.js';
 import { defineCommand, oneOf, type Session } from '../command/define-command.js';
 import { readInput, requireOneStandardInput } from '../input/read-input.js';

@@ -1,6 +1,6 @@
 import { toAsciiDigits } from '@wardkeep/protocol/internal';
 import { type Command, Option } from 'commander';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { Terminal } from '../terminal/terminal.js';
 import { CliError } from './cli-error.js';
 import { EXIT_HELP } from './exit-codes.js';
@@ -11,10 +11,6 @@ export interface CommandOutcome {
   readonly json: Readonly<Record<string, unknown>>;
   /** Human-readable lines, including the next step. */
   readonly text: readonly string[];
-}
-
-export function encodeOutcome(outcome: CommandOutcome): string {
-  return `${JSON.stringify({ ok: true, ...outcome.json })}\n`;
 }
 
 /** Context shared by all commands. */
@@ -49,13 +45,7 @@ export function failingWith(
   throw error;
 }
 
-interface CommandSpec<O> {
-  /** Name and arguments, as in `show <claim>`. */
-  readonly usage: string;
-  /** Description of each argument in `usage`. */
-  readonly args?: readonly string[];
-  /** One line, lower case. */
-  readonly summary: string;
+interface ActionSpec<O> {
   /** Additional help text. */
   readonly help?: string;
   /** Description of each option by its flags. The schema validates the values. */
@@ -68,16 +58,30 @@ interface CommandSpec<O> {
   readonly run: (call: Call<O>) => Promise<CommandOutcome | null>;
 }
 
+interface CommandSpec<O> extends ActionSpec<O> {
+  /** Name and arguments, as in `show <claim>`. */
+  readonly usage: string;
+  /** Description of each argument in `usage`. */
+  readonly args?: readonly string[];
+  /** One line, lower case. */
+  readonly summary: string;
+}
+
 const NOTES = new WeakMap<Command, string>();
 
 /** The additional help text of a command, which commander does not expose. */
 export const notesOf = (command: Command): string => NOTES.get(command) ?? '';
 
-/** Registers a command, adding `--json` and the list of exit codes. */
+/** Adds a subcommand to a group. */
 export function defineCommand<O>(parent: Command, session: Session, spec: CommandSpec<O>): void {
   const [name = '', ...placeholders] = spec.usage.split(' ');
   const command = parent.command(name).description(spec.summary);
   for (const [at, placeholder] of placeholders.entries()) command.argument(placeholder, spec.args?.[at]);
+  defineAction(command, session, spec);
+}
+
+/** Gives a command its options and its action, adding `--json` and the list of exit codes. */
+export function defineAction<O>(command: Command, session: Session, spec: ActionSpec<O>): void {
   for (const [flags, description] of Object.entries(spec.options)) command.addOption(new Option(flags, description));
   rejectRepeats(command);
   NOTES.set(command, spec.help ?? '');
@@ -87,8 +91,9 @@ export function defineCommand<O>(parent: Command, session: Session, spec: Comman
   command.allowUnknownOption().allowExcessArguments();
   command.action(async () => {
     const { json, ...rest } = command.opts();
+    const expected = command.registeredArguments;
     if (spec.passesOptionsOn !== true)
-      requireArguments(command.args, command.registeredArguments.at(-1)?.variadic ? Infinity : placeholders.length);
+      requireArguments(command.args, expected.at(-1)?.variadic ? Infinity : expected.length);
     const outcome = await spec.run({
       options: parseOptions(spec.schema, rest),
       args: command.args,

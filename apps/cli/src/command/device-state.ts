@@ -2,7 +2,7 @@ import { clientContext, type ClientContext } from '@wardkeep/client/internal';
 import { fileStore } from '@wardkeep/client/node';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { Call } from './define-command.js';
 import { progressOn } from '../terminal/progress.js';
 

@@ -1,6 +1,6 @@
 import type { AdminResponse, ProposalView } from '@wardkeep/operator';
 import type { Command } from 'commander';
-import { z } from 'zod';
+import * as z from 'zod';
 import { CliError } from '../command/cli-error.js';
 import { defineCommand, wholeNumber, type Session, type CommandOutcome } from '../command/define-command.js';
 import { configLines, fingerprintLines, sizeAdviceLines, windingDownLines } from '../membership/config.view.js';
@@ -34,9 +34,7 @@ const PROPOSE_OPTIONS = {
   '--trial': 'create a trial federation, whose waiting times may be minutes; cannot be changed later',
 } as const;
 
-export function addFederationCommands(program: Command, session: Session): void {
-  const group = program.command('federation').description('create, inspect and change a federation');
-
+export function addFederationCommands(group: Command, session: Session): void {
   defineCommand(group, session, {
     usage: 'propose',
     summary: "propose a federation from the guardians' cards, and sign it as this node",

@@ -1,7 +1,7 @@
 import type { HomeRequest, HomeView } from '@wardkeep/operator';
 import { type HomeChoice, parseNodeAddress } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
-import { z } from 'zod';
+import * as z from 'zod';
 import { CliError } from '../command/cli-error.js';
 import { type CommandOutcome, defineCommand, type Session } from '../command/define-command.js';
 import { consoleOf, DIR_OPTION, dirField } from '../node/node-console.js';

@@ -1,6 +1,6 @@
 import { type InviteView, newInvite } from '@wardkeep/operator';
 import type { Command } from 'commander';
-import { z } from 'zod';
+import * as z from 'zod';
 import { defineCommand, wholeNumber, type Session } from '../command/define-command.js';
 import { type NodeConsole, DIR_OPTION, dirField, consoleOf } from '../node/node-console.js';
 import { qrLines } from '../terminal/qr.js';
@@ -38,9 +38,7 @@ async function describeAwaited(node: NodeConsole): Promise<string> {
   return `New owners cannot enrol until at least ${who} have set up their copies, under "Share files" in the admin app.\n`;
 }
 
-export function addInviteCommands(program: Command, session: Session): void {
-  const group = program.command('invite').description('manage invites to the federation');
-
+export function addInviteCommands(group: Command, session: Session): void {
   defineCommand(group, session, {
     usage: 'create',
     summary: 'create an invite; its code is shown only once',

@@ -1,6 +1,6 @@
 import type { AdminBody, ConfigView, TermsProposalView } from '@wardkeep/operator';
 import type { Command } from 'commander';
-import { z } from 'zod';
+import * as z from 'zod';
 import { CliError } from '../command/cli-error.js';
 import { defineCommand, oneOf, wholeNumber, type Session, type CommandOutcome } from '../command/define-command.js';
 import { termsLines } from '../membership/config.view.js';

@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { stripVTControlCharacters } from 'node:util';
 import { tieToParent } from '@wardkeep/operator';
-import { z } from 'zod';
+import * as z from 'zod';
 import { CliError } from '../command/cli-error.js';
 
 const SECRET_VARIABLE = 'FM_FEDERATION_SECRET_HEX';

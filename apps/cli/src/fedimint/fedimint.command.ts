@@ -1,6 +1,6 @@
 import { mergeFedimintInvites } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
-import { z } from 'zod';
+import * as z from 'zod';
 import { CliError } from '../command/cli-error.js';
 import { defineCommand, wholeNumber, type Call, type CommandOutcome, type Session } from '../command/define-command.js';
 import { STATE_OPTION, stateField, stateFolder } from '../command/device-state.js';
@@ -24,9 +24,7 @@ const FIND_OPTIONS = z.strictObject({
 });
 const RUN_OPTIONS = z.strictObject({ wallet: z.string().optional(), state: stateField });
 
-export function addFedimintCommands(program: Command, session: Session): void {
-  const group = program.command('fedimint').description('open a Fedimint wallet without its app, and merge invites');
-
+export function addFedimintCommands(group: Command, session: Session): void {
   defineCommand(group, session, {
     usage: 'find <file>',
     args: [WALLET_FILE],

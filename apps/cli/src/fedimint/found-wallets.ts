@@ -4,7 +4,7 @@ import { createHmac, randomUUID } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { mkdtemp, readdir, rename, rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { z } from 'zod';
+import * as z from 'zod';
 import { deriveFederationSecret, type WalletPath } from './derivation.js';
 import { findJson, type WalletAccess } from './fedimint-cli.js';
 

@@ -1,5 +1,5 @@
 /** What a search knows of a federation's modules, and which of their commands the installed `fedimint-cli` has. */
-import { z } from 'zod';
+import * as z from 'zod';
 
 const MODULE = z.object({ kind: z.string(), status: z.string() });
 type Module = z.infer<typeof MODULE>;

@@ -1,5 +1,5 @@
 /** Recovers one wallet through `fedimint-cli`, and reads its balance once every note has arrived. */
-import { z } from 'zod';
+import * as z from 'zod';
 import { CliError } from '../command/cli-error.js';
 import { findJson, runFedimintCli, type WalletAccess } from './fedimint-cli.js';
 import { findPayCommand, isMint, MODULES, unreadModulesOf } from './modules.js';

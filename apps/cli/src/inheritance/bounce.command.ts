@@ -1,6 +1,6 @@
 import type { CaseView } from '@wardkeep/operator';
 import type { Command } from 'commander';
-import { z } from 'zod';
+import * as z from 'zod';
 import { caseOutcome, chooseBackup, CLAIM_ARGUMENT, findCase, getCase } from '../cases/find-case.js';
 import { defineCommand, type Session } from '../command/define-command.js';
 import { consoleOf, DIR_OPTION, dirField } from '../node/node-console.js';

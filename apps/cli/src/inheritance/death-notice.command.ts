@@ -1,7 +1,7 @@
 import type { DeathNoticesResponse, DeathNoticeView } from '@wardkeep/operator';
 import { LIMITS } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
-import { z } from 'zod';
+import * as z from 'zod';
 import { defineCommand, type Session } from '../command/define-command.js';
 import { IDENTITY_HELP, readIdentity } from '../input/identity.js';
 import { DIR_OPTION, dirField, consoleOf } from '../node/node-console.js';

@@ -1,6 +1,6 @@
 import { estateRecord } from '@wardkeep/client/internal';
 import type { Command } from 'commander';
-import { z } from 'zod';
+import * as z from 'zod';
 import { defineCommand, type Session } from '../command/define-command.js';
 import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';
 import { estateLines } from './estate-record.view.js';

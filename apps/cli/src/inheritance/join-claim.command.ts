@@ -1,6 +1,6 @@
 import { join, joinClaim } from '@wardkeep/client/internal';
 import type { Command } from 'commander';
-import { z } from 'zod';
+import * as z from 'zod';
 import { inviteFor, TARGET_OPTIONS, TARGET_ARGUMENT } from '../claims/claim-target.js';
 import { defineCommand, type Session } from '../command/define-command.js';
 import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';

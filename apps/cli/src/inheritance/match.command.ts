@@ -7,7 +7,7 @@ import {
   toAsciiDigits,
 } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
-import { z } from 'zod';
+import * as z from 'zod';
 import { noBackupText } from '../cases/case-progress.view.js';
 import { caseOutcome, CLAIM_ARGUMENT, findCase } from '../cases/find-case.js';
 import { reviewAndConfirm } from '../cases/review-case.js';

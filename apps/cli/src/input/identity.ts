@@ -8,7 +8,7 @@ import {
   plainDate,
 } from '@wardkeep/protocol/internal';
 import { isEarlyIdentity } from '@wardkeep/protocol/internal/early-format';
-import { z } from 'zod';
+import * as z from 'zod';
 import { CliError } from '../command/cli-error.js';
 import type { Terminal } from '../terminal/terminal.js';
 import { readJson } from './text-input.js';

@@ -1,17 +1,18 @@
 import { fingerprintOf } from '@wardkeep/protocol/internal';
 import { earlierFingerprints, join } from '@wardkeep/client/internal';
 import type { Command } from 'commander';
-import { z } from 'zod';
-import { defineCommand, type Session } from '../command/define-command.js';
+import * as z from 'zod';
+import { defineAction, type Session } from '../command/define-command.js';
 import { earlierFingerprintLines, fingerprintLines, TRIAL } from './config.view.js';
 import { inviteFor, TARGET_OPTIONS } from '../claims/claim-target.js';
 import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';
 
-export function addJoinCommand(program: Command, session: Session): void {
-  defineCommand(program, session, {
-    usage: 'join <invite>',
-    args: ['invite code, which begins with wk1, or a link that ends in one, or the URL of a guardian'],
-    summary: 'join a federation with an invite',
+export function defineJoinCommand(command: Command, session: Session): void {
+  command.argument(
+    '<invite>',
+    'invite code, which begins with wk1, or a link that ends in one, or the URL of a guardian',
+  );
+  defineAction(command, session, {
     help: 'An expired invite can still join, but cannot enrol. If all guardians have new addresses, join again with one of them.',
     options: { ...STATE_OPTION, ...TARGET_OPTIONS },
     schema: z.strictObject({ state: stateField, fingerprint: z.string().optional(), address: z.string().optional() }),

@@ -1,7 +1,7 @@
 import type { FoundPeer } from '@wardkeep/operator';
 import { parseNodeAddress } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
-import { z } from 'zod';
+import * as z from 'zod';
 import { defineCommand, type Session } from '../command/define-command.js';
 import { consoleOf, DIR_OPTION, dirField } from './node-console.js';
 

@@ -3,7 +3,7 @@ import { type FederationStatus, nodeRequest } from '@wardkeep/operator';
 import { isBelowFloor, VERSION_FLOOR } from '@wardkeep/protocol/internal';
 import { encodeCardCode, parseCardBundle, parseNodeAddress } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
-import { z } from 'zod';
+import * as z from 'zod';
 import { addHealthCommands } from '../backups/health.command.js';
 import { healthLines } from '../backups/health.view.js';
 import { CliError } from '../command/cli-error.js';
@@ -37,9 +37,7 @@ import { restoredLines } from './restored.view.js';
 /** An additional process of an existing guardian has no setup code. */
 const initAnswer = z.object({ database: z.string(), setupCode: z.string().optional() });
 
-export function addGuardianCommands(program: Command, session: Session): void {
-  const group = program.command('guardian').description('create, run and inspect a guardian node');
-
+export function addGuardianCommands(group: Command, session: Session): void {
   defineCommand(group, session, {
     usage: 'init',
     summary: "create a node's folder, keys and database",

@@ -1,5 +1,5 @@
 /** Options that the CLI passes on to `wardkeep-guardian`. */
-import { z } from 'zod';
+import * as z from 'zod';
 import { wholeNumber } from '../command/define-command.js';
 
 export const PORT_OPTIONS = {

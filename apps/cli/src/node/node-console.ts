@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { request } from 'node:http';
 import { join, resolve } from 'node:path';
 import { EARLY_FORMAT_GUIDE, isEarlyCardBundle } from '@wardkeep/protocol/internal/early-format';
-import { z } from 'zod';
+import * as z from 'zod';
 import { ADMIN_API, type AdminRequest, type AdminResponse, type AdminRoute } from '@wardkeep/operator';
 import {
   findText,

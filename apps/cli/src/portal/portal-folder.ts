@@ -11,7 +11,7 @@ import {
   type PortalFile,
   portalFiles,
 } from '@wardkeep/protocol/internal';
-import { z } from 'zod';
+import * as z from 'zod';
 import { CliError } from '../command/cli-error.js';
 import { toFileError } from '../input/file-error.js';
 

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import { once } from 'node:events';
-import { z } from 'zod';
+import * as z from 'zod';
 import { defineCommand, wholeNumber, type Session } from '../command/define-command.js';
 import { OWN_PORTAL, readPortal } from './portal-folder.js';
 import { servePortal } from './serve-portal.js';
@@ -11,11 +11,7 @@ const PORT = 8480;
 const FOLDER_OPTION = { '--folder <folder>': "folder with the portal's files (default: the bundled portal)" } as const;
 const folderField = z.string().min(1).default(OWN_PORTAL);
 
-export function addPortalCommands(program: Command, session: Session): void {
-  const group = program
-    .command('portal')
-    .description('serve or verify a local copy of the web portal for owners and claimants');
-
+export function addPortalCommands(group: Command, session: Session): void {
   defineCommand(group, session, {
     usage: 'serve',
     summary: 'serve the portal on localhost, in the foreground',

@@ -1,7 +1,7 @@
 import type { InvitationView, ReshareRequest, ReshareView } from '@wardkeep/operator';
 import { parseCardBundle, ProtocolError, RESHARE_REASONS, successorSize } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
-import { z } from 'zod';
+import * as z from 'zod';
 import { CliError } from '../command/cli-error.js';
 import { defineCommand, oneOf, type Session, wholeNumber } from '../command/define-command.js';
 import { type NodeConsole, DIR_OPTION, dirField, consoleOf } from '../node/node-console.js';
@@ -43,11 +43,7 @@ const YES_OPTION = { '--yes': 'sign without asking for confirmation' };
 const POLLS_BEFORE_WAITS = 5;
 const indexes = z.array(wholeNumber(1, 255)).default([]);
 
-export function addReshareCommands(program: Command, session: Session): void {
-  const group = program
-    .command('reshare')
-    .description("refresh the federation's keys, and add, remove or replace guardians");
-
+export function addReshareCommands(group: Command, session: Session): void {
   defineCommand(group, session, {
     usage: 'propose',
     summary: 'propose a reshare, and sign it as this node',

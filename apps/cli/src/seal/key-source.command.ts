@@ -1,6 +1,6 @@
 import { KEY_SOURCES, type KeySourceView, MAX_UNSEAL_KEYS, type NewKeySource } from '@wardkeep/operator';
 import type { Command } from 'commander';
-import { z } from 'zod';
+import * as z from 'zod';
 import { CliError } from '../command/cli-error.js';
 import { defineCommand, oneOf, type Session, wholeNumber } from '../command/define-command.js';
 import { readNewPassphrase } from '../input/ask-secret.js';

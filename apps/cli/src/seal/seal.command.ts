@@ -1,6 +1,6 @@
 import type { AdminBody, SealStatus } from '@wardkeep/operator';
 import type { Command } from 'commander';
-import { z } from 'zod';
+import * as z from 'zod';
 import { CliError, NodeError } from '../command/cli-error.js';
 import { defineCommand, type Session, type CommandOutcome } from '../command/define-command.js';
 import { type NodeConsole, DIR_OPTION, dirField, consoleOf } from '../node/node-console.js';

@@ -10,7 +10,7 @@ import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { z } from 'zod';
+import * as z from 'zod';
 import { OPENER_FILES } from '@wardkeep/protocol/internal';
 import { incompleteLine } from '../command/advice.js';
 import { defineCommand, type Session, type CommandOutcome } from '../command/define-command.js';
@@ -129,10 +129,7 @@ function addOpenerCommand(group: Command, session: Session): void {
   });
 }
 
-export function addEmergencyCommands(program: Command, session: Session): void {
-  const group = program
-    .command('emergency')
-    .description("recover from the guardians' share files when no node is running");
+export function addEmergencyCommands(group: Command, session: Session): void {
   defineCommand(group, session, {
     usage: 'recover',
     summary: "open a person's backups offline from share files",

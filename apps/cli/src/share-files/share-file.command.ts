@@ -5,7 +5,7 @@ import { resolve, join } from 'node:path';
 import { encodeRescueSheet, parseNodeAddress, type ShareFileHeader, shareFileLock } from '@wardkeep/protocol/internal';
 import { EARLY_FORMAT_GUIDE, isEarlyExport } from '@wardkeep/protocol/internal/early-format';
 import type { Command } from 'commander';
-import { z } from 'zod';
+import * as z from 'zod';
 import { CliError } from '../command/cli-error.js';
 import { defineCommand, type Session } from '../command/define-command.js';
 import { readNewPassphrase, readPassphrase } from '../input/ask-secret.js';

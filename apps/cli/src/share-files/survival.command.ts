@@ -1,6 +1,6 @@
 import { isDeletionRisky } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
-import { z } from 'zod';
+import * as z from 'zod';
 import { defineCommand, type Session } from '../command/define-command.js';
 import { consoleOf, DIR_OPTION, dirField } from '../node/node-console.js';
 import { deletedLines, fileLines, keptLines, newerFileLines, riskLines, unseenLines } from './survival.view.js';

@@ -1,10 +1,8 @@
 import type { SecretBytes } from '@wardkeep/crypto/internal';
 import { createInterface } from 'node:readline/promises';
 import type { Readable } from 'node:stream';
-import { CliError } from '../command/cli-error.js';
-import { failureOf } from '../command/failure.js';
+import { CLI_ERROR_CODES, CliError } from '../command/cli-error.js';
 import { codeOf, toFileError } from '../input/file-error.js';
-import { readHidden } from './hidden-prompt.js';
 
 /** A command's input and output. */
 export interface Terminal {
@@ -51,13 +49,14 @@ export function systemTerminal(): Terminal {
 /** A closed pipe (`… | head -1`) is ignored. Any other write error, such as a full disk, fails the command. */
 function onOutputError(error: Error): void {
   if (codeOf(error) === 'EPIPE') return;
-  const { exitCode, message } = failureOf(toFileError(error, 'cannot write output') ?? error);
+  const { code, message } = toFileError(error, 'cannot write output') ?? new CliError('UNEXPECTED', error.message);
   process.stderr.write(`wardkeep: ${message}\n`);
-  process.exit(exitCode);
+  process.exit(CLI_ERROR_CODES[code]);
 }
 
 /** Uses raw mode, so that the terminal echoes nothing. */
 async function askHidden(question: string): Promise<SecretBytes> {
+  const { readHidden } = await import('./hidden-prompt.js');
   const { stdin, stderr } = process;
   stdin.setRawMode(true);
   stderr.write(question);

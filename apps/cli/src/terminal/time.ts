@@ -1,5 +1,5 @@
 import { plainDate, toAsciiDigits } from '@wardkeep/protocol/internal';
-import { z } from 'zod';
+import * as z from 'zod';
 
 const UNITS = [
   ['year', 365 * 86_400],

@@ -1,5 +1,5 @@
 import { expect, it } from '@jest/globals';
-import { ownMailLines } from './mail.command.js';
+import { ownMailLines } from './mail-advice.js';
 
 it('tells an owner with only a number that guardians will message her', () => {
   const text = ownMailLines('b', null, ['+254712345678']).join();
