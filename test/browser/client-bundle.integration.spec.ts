@@ -5,7 +5,7 @@ import { join, relative } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { ROOT } from '#scripts/processes.mjs';
 
-/** Bytes after gzip: the measured size plus a fifth (docs/adr/devices.md#size-limits-only-catch-accidents). */
+/** Bytes after gzip: the measured size plus a fifth (docs/adr/web-app.md#size-limits-only-catch-accidents). */
 const WALLET_LIMIT = 253_000;
 
 interface Bundle {

@@ -15,7 +15,7 @@ import { readPortal } from '../../apps/cli/src/portal/portal-folder.js';
 import { servePortal } from '../../apps/cli/src/portal/serve-portal.js';
 import { firstLoad, inviteLoad } from './harness/first-load.js';
 
-/** Bytes after gzip: the measured size plus a fifth (docs/adr/devices.md#size-limits-only-catch-accidents). */
+/** Bytes after gzip: the measured size plus a fifth (docs/adr/web-app.md#size-limits-only-catch-accidents). */
 const PORTAL_LIMIT = 490_000;
 /** Leaves the rest of the goal of 303 kB to the guardians' responses, and to React, which shares the line meanwhile. */
 const INVITE_LIMIT = 165_000;

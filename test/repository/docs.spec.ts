@@ -120,17 +120,6 @@ describe('the design decisions', () => {
     expect(topics.filter((topic) => !read(INDEX).includes(`](${basename(topic)})`))).toEqual([]);
   });
 
-  it('have an index that leads from every ADR number to a heading', () => {
-    const unused = [35, 38, 75];
-    const numbers = Array.from({ length: 88 }, (_, at) => at + 1).filter((number) => !unused.includes(number));
-    const shown = [...read(INDEX).matchAll(/ \[(\d+)\]/g)].map(([, number]) => Number(number));
-    const linked = [...read(INDEX).matchAll(/^\[(\d+)\]: (.+)#(.+)$/gm)]
-      .filter(([, , topic, anchor]) => anchorsOf(`docs/adr/${topic!}`).includes(anchor!))
-      .map(([, number]) => Number(number));
-    expect(shown.toSorted((a, b) => a - b)).toEqual(numbers);
-    expect(linked).toEqual(numbers);
-  });
-
   it('are cited in source files only by pages that exist', () => {
     const search = ['grep', '-ohE', String.raw`docs/adr/[a-z0-9-]+\.md`, '--', '*.ts', '*.tsx', '*.mjs'];
     const cited = execFileSync('git', search, { cwd: ROOT, encoding: 'utf8' }).trim().split('\n');

@@ -1,4 +1,4 @@
-/** The one page at a node's address. Its guardian writes it, so it must never ask for a secret (docs/adr/devices.md). */
+/** The one page at a node's address. Its guardian writes it, so it must never ask for a secret (docs/adr/web-app.md). */
 import { useQuery } from '@tanstack/react-query';
 import { Boundary, ColorSchemeSwitch, errorCode, ErrorNotice, Icon, LanguageSwitch, Page } from '@wardkeep/ui';
 import { Suspense, useEffect } from 'react';

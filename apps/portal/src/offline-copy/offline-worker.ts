@@ -1,7 +1,7 @@
 /**
  * The service worker that runs the app from the device. Each build has its own, so the browser's rules for workers decide
  * when builds change: a new one is installed only if it is whole, and waits until no tab uses the old one. A reload does not
- * end that wait (docs/adr/devices.md#the-browser-switches-builds).
+ * end that wait (docs/adr/web-app.md#the-browser-switches-builds).
  */
 import { isBuildInUse } from './build-in-use.js';
 import { type Build, storedBuild } from './stored-build.js';

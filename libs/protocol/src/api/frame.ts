@@ -5,7 +5,7 @@ import { concatBytes, utf8, type Bytes } from '@wardkeep/crypto/internal';
 export const FRAME_TYPE = 'application/octet-stream';
 /** Media type of every other body. */
 export const JSON_TYPE = 'application/json';
-/** Replaces either type in a browser's request to a client route, which then needs no CORS preflight (docs/adr/devices.md). */
+/** Replaces either type in a browser's request to a client route, which then needs no CORS preflight (docs/adr/web-app.md). */
 export const SAFELISTED_TYPE = 'text/plain';
 const LINE_FEED = 0x0a;
 

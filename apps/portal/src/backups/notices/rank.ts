@@ -1,4 +1,4 @@
-/** The one order of all notices, for the start page, "My backups" and its rows (docs/adr/devices.md). */
+/** The one order of all notices, for the start page, "My backups" and its rows (docs/adr/web-app.md). */
 
 /** Someone else may have her secret, and can move her funds at any moment. */
 const EXPOSED = ['opened', 'takenOver', 'handed', 'doubted'] as const;

@@ -1,4 +1,4 @@
-/** Runs a recovery's Argon2id during its query, with the salt that the last status check showed (docs/adr/devices.md). */
+/** Runs a recovery's Argon2id during its query, with the salt that the last status check showed. */
 import {
   claimedPath,
   isWordless,
