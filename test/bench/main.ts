@@ -2,25 +2,24 @@ import { writeFile } from 'node:fs/promises';
 import { parseArgs } from 'node:util';
 import { firstVisit } from './device/first-visit.js';
 import { device } from './device/section.js';
-import { enrolment, fifteenGuardians, fiftyGuardians, headlineLatency } from './enrolment/section.js';
+import { enrolment, fifteenGuardians, fiftyGuardians } from './enrolment/section.js';
+import { FEATURE_WORDS, features } from './features/section.js';
 import { runSections } from './frame/run-sections.js';
 import type { Section } from './frame/section.js';
 import { formatTable } from './frame/table.js';
 import { hostile } from './hostile/section.js';
 import { idle } from './idle/section.js';
 import { life } from './life/section.js';
-import { load, loadHeadline, loadMaintenance } from './load/section.js';
+import { load, loadMaintenance } from './load/section.js';
 import { memory } from './memory/section.js';
 import { wideReshare } from './reshare/section.js';
 import { slowGuardians } from './slow-line/between-guardians.js';
 import { slowLine } from './slow-line/section.js';
-import { headlineThroughput, throughput } from './throughput/section.js';
+import { throughput } from './throughput/section.js';
 
 /** Each group, and what it measures. */
 const GROUPS = new Map<Section, string>([
-  [headlineLatency, 'a short form of enrolment'],
-  [headlineThroughput, 'a short form of throughput'],
-  [loadHeadline, 'a short form of load, on SQLite alone'],
+  [features, 'time, bytes and memory of every feature, through every interface'],
   [life, 'a federation with 2,000 and with 20,000 backups, from its start to a restore'],
   [enrolment, 'an enrolment and a recovery at 3-of-5, beside their Argon2id calls'],
   [fifteenGuardians, 'the same at 8-of-15'],
@@ -37,23 +36,28 @@ const GROUPS = new Map<Section, string>([
   [idle, 'CPU time, disk writes and traffic of an idle node'],
   [memory, 'memory of an idle node, beside an empty application'],
 ]);
-const HEADLINE = [headlineLatency, headlineThroughput, loadHeadline];
+const HEADLINE = [features];
 const ALL_SECTIONS = [...GROUPS.keys()];
-const USAGE = `usage: npm run bench -- [GROUP]… [--quick] [--check] [--json FILE]
+const USAGE = `usage: npm run bench -- [GROUP]… [--only NAME]… [--quick] [--check] [--json FILE]
 
-Without a group, it runs ${HEADLINE.map(({ name }) => name).join(', ')} within five minutes.
+Without a group, it runs ${HEADLINE.map(({ name }) => name).join(', ')}. It prints Markdown, with missed goals in bold.
 
 Groups:
 ${[...GROUPS].map(([{ name }, what]) => `  ${name.padEnd(18)}${what}`).join('\n')}
 
 Options:
+  --only NAME       narrow the group features to this feature, interface or pass; can be repeated
   --quick           fewer samples and smaller sizes
   --check           exit 1 when a goal is not met
   --json FILE       write every figure to FILE
+
+Names for --only:
+${Object.entries(FEATURE_WORDS)
+  .map(([kind, names]) => `  ${kind.padEnd(18)}${names.join(' ')}`)
+  .join('\n')}
 `;
-/** These limits only end a run that hangs. */
-const SHORT_MS = 25 * 60_000;
-const LONG_MS = 6 * 3_600_000;
+/** It only ends a run that hangs. */
+const LIMIT_MS = 6 * 3_600_000;
 
 const say = (line: string): void => {
   process.stderr.write(`${line}\n`);
@@ -63,6 +67,7 @@ function readOptions() {
   const { values, positionals } = parseArgs({
     allowPositionals: true,
     options: {
+      only: { type: 'string', multiple: true, default: [] },
       quick: { type: 'boolean', default: false },
       check: { type: 'boolean', default: false },
       json: { type: 'string' },
@@ -71,7 +76,11 @@ function readOptions() {
   });
   const unknown = positionals.find((name) => !ALL_SECTIONS.some((section) => section.name === name));
   if (unknown !== undefined) throw new TypeError(`there is no group ${unknown}`);
-  return { ...values, names: positionals };
+  const words: readonly string[] = Object.values(FEATURE_WORDS).flat();
+  const stray = values.only.find((name) => !words.includes(name));
+  if (stray !== undefined) throw new TypeError(`there is no feature, interface or pass ${stray}`);
+  const names = positionals.length === 0 && values.only.length > 0 ? [features.name] : positionals;
+  return { ...values, names };
 }
 
 async function main(): Promise<number> {
@@ -90,12 +99,13 @@ async function main(): Promise<number> {
   const chosen = asked.length > 0 ? asked : HEADLINE;
   const { rows, failures } = await runSections(chosen, {
     quick: values.quick,
+    only: values.only,
     say,
-    limitMs: asked.length > 0 ? LONG_MS : SHORT_MS,
+    limitMs: LIMIT_MS,
   });
   process.stdout.write(`${formatTable(rows)}\n`);
   if (values.json !== undefined) await writeFile(values.json, `${JSON.stringify(rows, null, 2)}\n`);
-  for (const { name, reason } of failures) say(`could not measure ${name}: ${reason}`);
+  for (const { name, reason } of failures) say(`could not measure ${name}: ${reason.split('\n', 1).join()}`);
   const missed = rows.filter(({ met }) => met === false).length;
   if (missed > 0) say(`${missed} of ${rows.filter(({ met }) => met !== null).length} goals not met`);
   return failures.length > 0 || (values.check && missed > 0) ? 1 : 0;

@@ -3,13 +3,7 @@ import { measureSize } from './measure-size.js';
 
 const FIVE = { guardians: 5, goals: { enrolment: { atMost: 1.2 }, recovery: { atMost: 1.35 } } };
 
-/** Latency of enrolment and recovery at 3-of-5, relative to their Argon2id calls. */
-export const headlineLatency: Section = {
-  name: 'latency',
-  measure: ({ quick, say }) => measureSize({ ...FIVE, rounds: quick ? 2 : 3, isFull: false }, say),
-};
-
-/** The same, and also with joining before the enrolment and rotation after the recovery. */
+/** Latency of enrolment and recovery at 3-of-5, relative to their Argon2id calls, also with joining and rotation. */
 export const enrolment: Section = {
   name: 'enrolment',
   measure: ({ quick, say }) => measureSize({ ...FIVE, rounds: quick ? 2 : 7, isFull: true }, say),

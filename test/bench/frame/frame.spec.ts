@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { median } from './median.js';
-import { rowOf } from './row.js';
+import { type Row, rowOf } from './row.js';
 import { runSections } from './run-sections.js';
 import type { Section } from './section.js';
 import { formatTable } from './table.js';
@@ -72,11 +72,32 @@ describe('when rows are shown', () => {
       rowOf(figure(500, 'late'), argon, { atMost: 1.8 }),
     ];
     expect(formatTable(rows).split('\n')).toEqual([
-      'figure              value  unit  ratio  goal   met  against',
-      '------------------  -----  ----  -----  -----  ---  ------------------',
-      'two Argon2id calls    222  ms',
-      'enrolment             310  ms     1.40  ≤ 1.8  yes  two Argon2id calls',
-      'late                  500  ms     2.26  ≤ 1.8  NO   two Argon2id calls',
+      '| Figure             | Value | Unit | Ratio | Goal  | Met    | Against            |',
+      '| ------------------ | ----- | ---- | ----- | ----- | ------ | ------------------ |',
+      '| two Argon2id calls | 222   | ms   |       |       |        |                    |',
+      '| enrolment          | 310   | ms   | 1.40  | ≤ 1.8 | yes    | two Argon2id calls |',
+      '| late               | 500   | ms   | 2.26  | ≤ 1.8 | **no** | two Argon2id calls |',
+    ]);
+  });
+
+  it('puts the cells of one line together, with their ratios, and a missed goal in bold', () => {
+    const cell = (Feature: string, Through: string, column: string, row: Row) => ({
+      ...row,
+      cell: { line: { Feature, Through }, column },
+    });
+    const rows = [
+      cell('Veto', 'cli', 'ms', rowOf(figure(100))),
+      cell('Veto', 'cli', 'kB', rowOf(figure(7, 'bytes', 'kB'))),
+      cell('Kit', 'cli', 'ms', rowOf(figure(200))),
+      cell('Veto', 'cli', 'ms at 10×', rowOf(figure(1300), figure(100), { atMost: 12 })),
+      cell('Veto', 'portal', 'ms', rowOf(figure(300))),
+    ];
+    expect(formatTable(rows).split('\n')).toEqual([
+      '| Feature | Through | ms  | ms at 10×       | kB  |',
+      '| ------- | ------- | --- | --------------- | --- |',
+      '| Veto    | cli     | 100 | **1300 (13.0)** | 7   |',
+      '| Veto    | portal  | 300 |                 |     |',
+      '| Kit     | cli     | 200 |                 |     |',
     ]);
   });
 });

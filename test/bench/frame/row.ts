@@ -13,6 +13,8 @@ export interface Row {
   /** `≤ 1.8` or `≥ 0.5`; null when the figure is only for information. */
   readonly goal: string | null;
   readonly met: boolean | null;
+  /** Its place in a table that has several figures on a line. The keys of `line` head the first columns. */
+  readonly cell?: { readonly line: Readonly<Record<string, string>>; readonly column: string };
 }
 
 /** A figure before it is judged. */

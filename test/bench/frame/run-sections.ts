@@ -30,7 +30,9 @@ export async function runSections(
     try {
       rows.push(...(await measure()));
     } catch (error) {
-      failures.push({ name, reason: error instanceof Error ? error.message : String(error) });
+      const reason = error instanceof Error ? error.message : String(error);
+      failures.push({ name, reason });
+      options.say(`  ${name} failed: ${reason}`);
     }
   };
   const end = performance.now() + options.limitMs;

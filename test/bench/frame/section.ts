@@ -4,6 +4,8 @@ import type { Row } from './row.js';
 export interface BenchOptions {
   /** Fewer samples and smaller sizes: to see that everything can be measured. */
   readonly quick: boolean;
+  /** Narrows a group that has many rows to those with these names. */
+  readonly only?: readonly string[] | undefined;
   /** Shows progress; standard output is for the table. */
   readonly say: (line: string) => void;
 }

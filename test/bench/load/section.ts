@@ -30,16 +30,6 @@ const FULL: Effort = {
   roundMs: 700,
   vetoes: 40,
 };
-/** Only what the goals need. Enrolments are the overload, because a veto competes with their writes. */
-const HEADLINE: Effort = {
-  ...FULL,
-  workloads: ['enrolment', 'recovery'],
-  factors: [],
-  overloaded: ['enrolment'],
-  overloadMs: 2000,
-  overloadTurns: 1,
-  vetoes: 100,
-};
 const QUICK = { stepMs: 1000, overloadMs: 1000, overloadTurns: 1, warmUp: 0.2, roundMs: 500, vetoes: 10 };
 
 /** Open-loop load, overload and long histories, on every way to run a node. It also draws the latency plot. */
@@ -48,7 +38,7 @@ export const load: Section = {
   measure: async (options, part) => {
     await part('deployments', async () => {
       const names = Object.keys(DEPLOYMENTS) as DeploymentName[];
-      const { rows, results } = await measure(names, FULL, options);
+      const { rows, results } = await measure(names, options);
       await mkdir(dirname(PLOT_FILE), { recursive: true });
       await writeFile(PLOT_FILE, plotOf(results));
       options.say(`  plot: ${PLOT_FILE}`);
@@ -81,17 +71,11 @@ export const loadMaintenance: Section = {
   },
 };
 
-/** The same goals on SQLite alone, without the latency curves. */
-export const loadHeadline: Section = {
-  name: 'load-sqlite',
-  measure: async (options) => (await measure(['SQLite'], HEADLINE, options)).rows,
-};
-
-async function measure(names: readonly DeploymentName[], effort: Effort, { quick, say }: BenchOptions) {
+async function measure(names: readonly DeploymentName[], { quick, say }: BenchOptions) {
   const [rows, results]: [Row[], LoadResult[]] = [[], []];
   for (const deployment of names) {
     say(`  ${deployment}`);
-    const result = await inWorker<LoadResult>({ deployment, ...effort, ...(quick && QUICK) });
+    const result = await inWorker<LoadResult>({ deployment, ...FULL, ...(quick && QUICK) });
     results.push(result);
     rows.push(...result.curves.flatMap((curve) => curveRows(deployment, curve)), ...overloadRows(result));
     if (DEPLOYMENTS[deployment].processes > 1) continue;
