@@ -13,7 +13,7 @@ import {
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { ROOT } from '#scripts/processes.mjs';
-import { parseBody, type Rule } from './lying-proxy.js';
+import { parseBody, type Rule, withoutKnownParts } from './lying-proxy.js';
 import { signPeerRequest } from './peer-request.js';
 
 /** What every statement has. */
@@ -106,7 +106,7 @@ export class CorruptGuardian {
   /** Signs the JSON responses of a proxy's rule, so that callers take them as this guardian's. */
   signResponses(rule: Rule): Rule {
     return async (request, forward) => {
-      const answer = await rule(request, forward);
+      const answer = await rule(request, (passed) => forward(withoutKnownParts(passed)));
       const [sent, body] = [parseBody(request), answer && parseBody(answer)];
       if (answer === null || !sent || !body) return answer;
       const peerHeader = request.headers[PEER_HEADER];

@@ -48,6 +48,14 @@ export function parseBody({ headers, body }: Pick<ProxiedAnswer, 'headers' | 'bo
   }
 }
 
+/** The request for which the node sends its whole response, so that a liar can alter any part of it. */
+export function withoutKnownParts(request: ProxiedRequest): ProxiedRequest {
+  const sent = parseBody(request);
+  if (sent === undefined || !('known' in sent) || request.from !== null) return request;
+  const body = Buffer.from(JSON.stringify({ ...sent, known: undefined }));
+  return { ...request, body, headers: { ...request.headers, 'content-length': String(body.length) } };
+}
+
 /** Alters successful responses, and passes rejections. */
 export const altering =
   (change: Change): Rule =>

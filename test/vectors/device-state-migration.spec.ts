@@ -123,8 +123,8 @@ describe('when a state of version 1 or 2 is migrated', () => {
     );
   });
 
-  it.each(SCENES)('turns %s into the frozen state of version 3, which version 7 keeps', async (scene) => {
-    expect(await migrated(states[scene])).toBe(inVersion3[scene].replace('{"version":3,', '{"version":7,'));
+  it.each(SCENES)('turns %s into the frozen state of version 3, which version 8 keeps', async (scene) => {
+    expect(await migrated(states[scene])).toBe(inVersion3[scene].replace('{"version":3,', '{"version":8,'));
   });
 
   it.each(SCENES)('shows the same overview of %s, and leaves the store as it is', async (scene) => {

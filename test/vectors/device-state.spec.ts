@@ -37,6 +37,8 @@ const fifth = read('device-state-5') as typeof third;
 const sixth = read('device-state-6') as typeof third;
 /** The same for version 7. */
 const seventh = read('device-state-7') as typeof third;
+/** The same for version 8. */
+const eighth = read('device-state-8') as typeof third;
 const imported = async (text: string, passphrase?: string): Promise<DeviceStore> => {
   const store = memoryStore();
   await importState({ store }, text, passphrase === undefined ? {} : { passphrase });
@@ -51,6 +53,7 @@ describe.each([
   [5, fifth],
   [6, sixth],
   [7, seventh],
+  [8, eighth],
 ])('when a device state of version %i is read', (_version, vector) => {
   it('reads the stored state', async () => {
     const state = await readState({ store: memoryStore(vector.stored) });
@@ -65,20 +68,20 @@ describe.each([
   });
 
   it('imports what was exported, with and without a passphrase', async () => {
-    expect(await (await imported(vector.sealed, vector.passphrase)).load()).toBe(seventh.stored);
-    expect(await (await imported(vector.plain)).load()).toBe(seventh.stored);
+    expect(await (await imported(vector.sealed, vector.passphrase)).load()).toBe(eighth.stored);
+    expect(await (await imported(vector.plain)).load()).toBe(eighth.stored);
   });
 
-  it('exports to the frozen text of version 7', async () => {
+  it('exports to the frozen text of version 8', async () => {
     const context = { store: memoryStore(vector.stored), rng: seededRng('device-state') };
-    expect(await exportState(context, vector.passphrase)).toBe(seventh.sealed);
+    expect(await exportState(context, vector.passphrase)).toBe(eighth.sealed);
   });
 });
 
-const STATES = [third, fourth, fifth, sixth, seventh].flatMap(({ states }) => Object.entries(states));
+const STATES = [third, fourth, fifth, sixth, seventh, eighth].flatMap(({ states }) => Object.entries(states));
 
-it.each(STATES)('writes the state "%s" as it was read, in version 7', async (name, stored) => {
+it.each(STATES)('writes the state "%s" as it was read, in version 8', async (name, stored) => {
   const store = memoryStore(stored);
   await changeState({ store }, (state) => state);
-  expect(await store.load()).toBe((fifth.states[name] ?? stored).replace(/^\{"version":[3-6],/, '{"version":7,'));
+  expect(await store.load()).toBe((fifth.states[name] ?? stored).replace(/^\{"version":[3-7],/, '{"version":8,'));
 });

@@ -37,7 +37,7 @@ async function signedBy(index: number, fault: Fault): Promise<Fault> {
   const { signing } = await federation.corrupt(index);
   return async (request, next) => {
     if (!checkUpAt(index)(request)) return next(request);
-    const { status, body } = await fault(request, next);
+    const { status, body } = await fault({ ...request, body: { ...(request.body as object), known: undefined } }, next);
     const asked = { path: request.path, body: request.body as object };
     return { status, body: signResponse(asked, { status, body: body as object }, signing) };
   };

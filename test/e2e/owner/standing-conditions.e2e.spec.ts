@@ -20,7 +20,14 @@ import {
 } from '@wardkeep/client/internal';
 import { fileStore } from '@wardkeep/client/node';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
-import { DEFAULT_INHERITANCE, EMPTY_PLAN, parseEnvelopeOf, withOwnerContact } from '@wardkeep/protocol/internal';
+import {
+  DEFAULT_INHERITANCE,
+  digestOfPart,
+  EMPTY_PLAN,
+  parseEnvelopeOf,
+  restoreKnownParts,
+  withOwnerContact,
+} from '@wardkeep/protocol/internal';
 import { drop, lie, withFaults, type Fault, dropResponse } from '@wardkeep/testing';
 import { claimAs, findCase, newIdentity, SharedTime, untilApproved, untilReleasable } from '../support/claims/index.js';
 import { storeUndatedOverride } from '../support/claims/undated-override.js';
@@ -146,8 +153,11 @@ describe("when guardians have overridden a thief's policy", () => {
     await recover(faulty(device, drop('/v1/owner/check-up')), { memorable, afterwards: 'install' });
     // Clients of earlier releases adopt the highest policy in a check-up, whoever signed it.
     const reported: string[] = [];
-    const watch = lie('/v1/owner/check-up', (body: { statements: string[] }) => {
-      reported.push(...body.statements.filter((text) => text.includes('"type":"policy"')));
+    const { manifest, epochPart, policy } = (await readState(device)).backups[0]!;
+    const own = new Map([manifest, epochPart, policy].map((text) => [digestOfPart(text), text]));
+    const watch = lie('/v1/owner/check-up', (body: object) => {
+      const { statements } = restoreKnownParts(body, own, Infinity) as { statements: string[] };
+      reported.push(...statements.filter((text) => text.includes('"type":"policy"')));
       return body;
     });
     expect(await fetchPolicy(faulty(device, watch), backupId)).toMatchObject({ ...hers, number: 1 });

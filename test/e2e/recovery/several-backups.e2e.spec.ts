@@ -171,8 +171,8 @@ it('does not call the lost device locked out if guardians are too old to list wi
   const device = await newDevice(person);
   expect((await restore(device, person)).report?.progress?.isLockedOut).toBe(true);
   const withoutWills: Fault = async (sent, next) => {
-    const answer = await next(sent);
-    if (sent.path !== PUBLIC_API.queryClaim.path) return answer;
+    if (sent.path !== PUBLIC_API.queryClaim.path) return next(sent);
+    const answer = await next({ ...sent, body: { ...(sent.body as object), known: undefined } });
     const index = federation.nodes.findIndex(({ url }) => sent.url.startsWith(url)) + 1;
     const { signing } = await CorruptGuardian.of(federation.at(index), index);
     const { wills: _, ...body } = answer.body as Record<string, unknown>;

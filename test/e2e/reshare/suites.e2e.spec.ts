@@ -114,7 +114,7 @@ describe('a federation that has switched to suite 2', () => {
     for (const path of ['/v1/claims/query', '/v1/releases']) {
       const { url, body } = sentTo(path).at(-1)!;
       const withoutKey = path === '/v1/releases' ? { code: 'UPGRADE_NEEDED' } : { backups: [expect.anything()] };
-      expect(await post(url, { ...body, kem: undefined })).toMatchObject(withoutKey);
+      expect(await post(url, { ...body, kem: undefined, known: undefined })).toMatchObject(withoutKey);
       expect(await post(url, { ...body, kem })).toMatchObject({ code: 'WRONG_NONCE' });
     }
   });

@@ -45,6 +45,7 @@ import { saveMove } from './unseen-move.js';
 import { haveOtherKeys } from '../core/other-keys.js';
 import { repeatForgottenVetoes } from './forgotten-vetoes.js';
 import { resendPendingVetoes } from '../owner/veto.js';
+import { saveLastCheckUp } from '../owner/health/remembered.js';
 import { requestHealthOf } from '../owner/health/request.js';
 import type { CheckUpResult, EpochTransition, ReportedClaim } from '../owner/health/result.js';
 import { isSameBackup } from '../owner/same-backup.js';
@@ -167,6 +168,11 @@ async function queryAllGuardians(
         federation.guardians,
         (guardian, options) => queryGuardian(ids, context, federation, owner, guardian, options),
         { step: 'check-up' },
+      );
+      await saveLastCheckUp(
+        context,
+        owner,
+        outcomes.map(({ index }) => index),
       );
       const reports = outcomes.flatMap((each) => (each.kind === 'ok' ? [each.value.health] : []));
       const backups = own.map((stored) => versionInForce(stored, state.enrolments, reports, federation.config.size));

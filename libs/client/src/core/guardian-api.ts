@@ -4,7 +4,9 @@ import * as protocol from '@wardkeep/protocol/internal';
 import { refuseEarlyFederation } from '@wardkeep/protocol/internal/early-format';
 import type { ClientContext } from './context.js';
 import { InvalidAnswerError, UnreachableError } from './guardian-errors.js';
+import { MAX_RESPONSE_BYTES } from './response-body.js';
 import { problemOf, unverifiedError } from './response-errors.js';
+import type { ResponseMemory } from './response-memory.js';
 import { transferTimeMs } from './stall-timer.js';
 import { joinUrl, TransportError, type GuardianTransport, type TransportResponse } from './transport.js';
 
@@ -19,6 +21,8 @@ export interface RequestOptions {
   readonly signal?: AbortSignal | undefined;
   /** Size and progress listener of a large payload. With it, `timeoutMs` limits the time without progress. */
   readonly payload?: { readonly bytes: number; readonly onBytes: (bytes: number) => void };
+  /** Lets the response leave out what the device has, on a route whose body has `known`. */
+  readonly memory?: ResponseMemory;
 }
 
 /** Finds guardians whose address has changed. */
@@ -189,14 +193,17 @@ export class GuardianApi {
     body: object | undefined,
     options: RequestOptions = {},
   ): Promise<ResponseOf<R>> {
-    const response = await this.#send(route, body, options);
+    const { known = [], parts } = options.memory?.offer() ?? {};
+    const response = await this.#send(route, known.length === 0 ? body : { ...body, known }, options);
     if (response.status >= 400) throw problemOf(this.index, response);
-    const parsed = protocol.PUBLIC_API[route].response.safeParse(response.body);
+    const whole = parts ? protocol.restoreKnownParts(response.body, parts, MAX_RESPONSE_BYTES) : response.body;
+    const parsed = protocol.PUBLIC_API[route].response.safeParse(whole);
     if (!parsed.success) {
       if (route === 'federation') refuseEarlyFederation(response.body);
       const where = parsed.error.issues[0]?.path.map(String).join('.') ?? '';
       throw new InvalidAnswerError(this.index, 'ANSWER_MALFORMED', `${route} response is malformed at "${where}"`);
     }
+    options.memory?.learn(whole as object);
     return parsed.data as ResponseOf<R>;
   }
 

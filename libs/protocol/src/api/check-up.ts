@@ -2,6 +2,7 @@
 import * as z from 'zod';
 import { MAX_EXECUTORS } from '../statements/backups.js';
 import { base64urlOf, digestField, envelopeTextField, statementIdField, timestampField } from '../statements/fields.js';
+import { knownPartsField } from './known-parts.js';
 import { policiesRequest, recoveredItem } from './recovered-items.js';
 
 /**
@@ -29,6 +30,8 @@ export const checkUpBody = z.object({
   pendingOf: base64urlOf(16).optional(),
   /** Asks for `names`. */
   withNames: z.literal(true).optional(),
+  /** Digests of the parts that the response may replace by references. */
+  known: knownPartsField,
 });
 export type CheckUpBody = z.infer<typeof checkUpBody>;
 export const checkUpResponse = z.object({

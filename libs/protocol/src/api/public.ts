@@ -22,6 +22,7 @@ import {
   statementIdField,
   timestampField,
 } from '../statements/fields.js';
+import { knownPartsField } from './known-parts.js';
 import { claimedBackup, claimedWill, disputeField, unavailableBackup } from './claimed-items.js';
 
 export * from './check-up.js';
@@ -185,6 +186,8 @@ export const claimQueryBody = z.object({
   kem: kemOffer.optional(),
   /** The `nextPage` of this node's last response. */
   page: claimPage.optional(),
+  /** Digests of the parts that the response may replace by references. */
+  known: knownPartsField,
 });
 export const claimQueryResponse = z.object({
   status: z.enum(CLAIM_STATUSES),

@@ -25,6 +25,7 @@ import {
   type Outcome,
   median,
 } from '../../core/index.js';
+import { memoryOf } from '../../core/response-memory.js';
 import { responseVerifier, type ReportedBackup, type VerifiedClaimResponse } from './claim-response.js';
 import { buildClaimQuery, type ClaimParticipant } from './claim-session.js';
 import { heirsIn, joinsIn, type HeirsBackupStatus, type JoinedHeir } from './heirs-status.js';
@@ -83,10 +84,11 @@ export async function queryClaim(
     async (guardian, options) => {
       const page = pages?.get(guardian.index);
       const kem = kemKey && buildKemOffer(kemKey, context.rng);
+      const memory = memoryOf(context, JSON.stringify([claim.claimId, guardian.index, page]));
       // Signed per request, because guardians reject a query older than a minute.
       const response = await sendDated(context, claim.federation, guardian, (now) => {
         const query = buildClaimQuery(claim, now, context.rng, kem).text;
-        return guardian.queryClaim({ query, ...(kem && { kem }), ...(page && { page }) }, options);
+        return guardian.queryClaim({ query, ...(kem && { kem }), ...(page && { page }) }, { ...options, memory });
       });
       // Before the first vote, nothing that is signed in a response reveals an epoch change.
       if (response.epoch > config.epoch) throw new MovedError(guardian.index, 'EPOCH_OVER');

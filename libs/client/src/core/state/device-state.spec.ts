@@ -50,7 +50,7 @@ describe('when a device state is stored', () => {
     { contents: { identity: 'AAAAAAAAAAA' } },
     { bundlePlanKey: secret, stagedPolicies: [{ number: 2, issuedAt: 5 }] },
   ])(
-    'writes version 7 for a backup with %j, reads it back, and keeps a release to heirs of version 3',
+    'writes version 8 for a backup with %j, reads it back, and keeps a release to heirs of version 3',
     async (members) => {
       const { ownerKey } = samples.manifest.body.header;
       const texts = { manifest: samples.manifest.text, epochPart: samples.manifest.text, policy: samples.policy.text };
@@ -66,7 +66,7 @@ describe('when a device state is stored', () => {
         ...members,
       };
       const text = encodeDeviceState({ ...full, backups: [backup] });
-      expect(JSON.parse(text).version).toBe(7);
+      expect(JSON.parse(text).version).toBe(8);
       expect((await parseDeviceState(text)).backups).toEqual([backup]);
 
       const stored = JSON.parse(text);
@@ -134,7 +134,7 @@ describe('when a device state is stored', () => {
     ['version 0', JSON.stringify({ ...EMPTY_STATE, version: 0 }), 'STATE_MALFORMED'],
     ['an unknown member', JSON.stringify({ ...EMPTY_STATE, version: 3, more: 1 }), 'STATE_MALFORMED'],
     ['an unknown member in version 2', JSON.stringify({ ...EMPTY_STATE, version: 2, more: 1 }), 'STATE_MALFORMED'],
-    ['a later version', JSON.stringify({ version: 8 }), 'STATE_UNSUPPORTED'],
+    ['a later version', JSON.stringify({ version: 9 }), 'STATE_UNSUPPORTED'],
   ])('throws for %s', async (_name, text, code) => {
     await expect(parseDeviceState(text)).rejects.toThrowCode(code, 'InputError');
   });
@@ -166,7 +166,7 @@ describe('when a state is changed', () => {
   });
 
   it('leaves a state of a later version as it is, even for an import that replaces', async () => {
-    const later = JSON.stringify({ version: 8 });
+    const later = JSON.stringify({ version: 9 });
     const store = memoryStore(later);
     const exported = await exportPlainState({ store: memoryStore(encodeDeviceState(full)) });
     await expect(importState({ store }, exported, { replace: true })).rejects.toThrowCode('STATE_UNSUPPORTED');

@@ -23,7 +23,7 @@ import { parseStored } from './parse-stored.js';
 import { secretField } from './secret-field.js';
 
 /** Version of the stored format. A reader refuses a higher one, so it never overwrites what it does not understand. */
-const STATE_VERSION = 7;
+const STATE_VERSION = 8;
 
 const federationState = z.strictObject({
   federationId: federationIdField,
@@ -66,6 +66,11 @@ const mailState = z.strictObject({
   confirmedAt: timestampField.nullable(),
 });
 
+const lastCheckUpState = z.strictObject({
+  ownerKey: signingKeyField,
+  parts: z.array(z.strictObject({ part: z.unknown(), from: z.array(z.int()) })),
+});
+
 /** Everything that a device stores. Secrets are `SecretBytes` in memory. */
 const deviceState = z.strictObject({
   federations: z.array(federationState),
@@ -84,6 +89,8 @@ const deviceState = z.strictObject({
   sideKeys: z.array(signingKeyField).optional(),
   /** The ids of dropped claims, and of the manifests of dropped enrolments, so that an older key file does not bring them back. */
   dropped: z.array(statementIdField).optional(),
+  /** For each owner key, the parts of guardians' last responses, with the indexes of their senders. They only save bytes. */
+  lastCheckUps: z.array(lastCheckUpState).optional(),
 });
 export type DeviceState = z.output<typeof deviceState>;
 
@@ -121,14 +128,21 @@ export async function parseDeviceState(text: string): Promise<DeviceState> {
     const todo = `ask the guardians for exports and open the backups by emergency recovery (${EARLY_FORMAT_GUIDE})`;
     throw new InputError('STATE_EARLY_FORMAT', `device state is in the early format: ${todo}`);
   }
-  // Versions 6 and 7 only added optional members.
+  // Versions 6 to 8 only added optional members.
   if (version >= 5) return parseStored(deviceState, members);
   const fourth =
     version === 4 ? members : migrateToVersion4(version === 3 ? members : await migrateToVersion3(members));
   return parseStored(deviceState, migrateToVersion5(fourth));
 }
 
-/** Serialises a state. The text contains private keys and belongs only in a `DeviceStore`. */
-export function encodeDeviceState(state: DeviceState): string {
-  return JSON.stringify({ version: STATE_VERSION, ...deviceState.encode(state) });
+/** Serialises a state for its own `DeviceStore`. The last check-up of a key goes with that key. */
+export function encodeStoredState(state: DeviceState): string {
+  const kept = state.lastCheckUps?.filter(
+    ({ ownerKey, parts }) => parts.length > 0 && state.owners.some(({ key }) => key === ownerKey),
+  );
+  const lastCheckUps = kept?.length === 0 ? undefined : kept;
+  return JSON.stringify({ version: STATE_VERSION, ...deviceState.encode({ ...state, lastCheckUps }) });
 }
+
+/** Serialises a state without its last check-ups, as an export has it. The text contains private keys. */
+export const encodeDeviceState = (state: DeviceState): string => encodeStoredState({ ...state, lastCheckUps: [] });

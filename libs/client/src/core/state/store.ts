@@ -1,6 +1,6 @@
 /** The device store, and serialised updates to it. */
 import type { StatementId } from '@wardkeep/protocol/internal';
-import { EMPTY_STATE, encodeDeviceState, parseDeviceState, type DeviceState } from './device-state.js';
+import { EMPTY_STATE, encodeStoredState, parseDeviceState, type DeviceState } from './device-state.js';
 import { createStoreQueue } from './store-queue.js';
 
 /** Storage for the device state, such as a file or IndexedDB. It holds one text, which contains private keys. */
@@ -49,7 +49,7 @@ export async function changeState(
   const { store } = context;
   const perform = async (): Promise<DeviceState> => {
     const next = change(await readState(context));
-    await store.save(encodeDeviceState(next));
+    await store.save(encodeStoredState(next));
     return next;
   };
   return queueUpdate(store, () => store.exclusively?.(perform) ?? perform());

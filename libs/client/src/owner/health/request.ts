@@ -17,6 +17,7 @@ import {
   type RequestOptions,
 } from '../../core/index.js';
 import type { DeviceOwnerKey } from '../owner-key.js';
+import { keyMemoryOf } from './remembered.js';
 
 /** What a check-up request may carry: signed, a push endpoint or mail code; beside it, further questions. */
 interface CheckUpExtras extends Pick<Body<'check-up-request'>, 'push' | 'mailCode'> {
@@ -52,6 +53,7 @@ export function sendCheckUp(
       },
       owner.key,
     );
+    const memory = (await keyMemoryOf(context, owner)).of(guardian.index);
     const response = await guardian.checkUp(
       {
         request,
@@ -61,7 +63,7 @@ export function sendCheckUp(
         ...(pendingOf && { pendingOf }),
         ...(withNames && { withNames }),
       },
-      options,
+      { ...options, memory },
     );
     return { response, nonce };
   });

@@ -4,6 +4,7 @@ import {
   type CheckUpResponse,
   type CommitRequest,
   type DeliveryHead,
+  omitKnownParts,
   PEER_API,
   PUBLIC_API,
   type StageHead,
@@ -50,7 +51,7 @@ export class EnrolmentController {
   /** Reports the owner's backups on this node, with proofs of possession. */
   @Route(PUBLIC_API.checkUp)
   async checkUp(@Body() body: CheckUpBody): Promise<CheckUpResponse> {
-    return this.checkUps.respond(body.request, body);
+    return omitKnownParts(await this.checkUps.respond(body.request, body), body.known);
   }
 
   /** Stages and commits a version for an owner's device that could not reach this node. Idempotent. */
