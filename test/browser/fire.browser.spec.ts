@@ -251,6 +251,7 @@ describeWith(['rclone'], 'when every node of a 3-of-4 federation burns, and one 
       await ada.addCardOf(dora);
       await ada.sees('Your node reaches theirs');
       await ada.tap('Propose reshare');
+      await ada.sees('Reshare proposed by Guardian 1');
       await isWaiting(chen, 'Dora (At the market on Saturdays)');
       await expectAnswer('Nothing opens before');
       await dora.sign('Hold to join');
