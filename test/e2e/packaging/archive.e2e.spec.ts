@@ -11,6 +11,7 @@ import { ROOT } from '#scripts/processes.mjs';
 import { runScriptAsUser } from './as-a-user.js';
 import { enrolAndRecover, SEED } from './enrol-and-recover.js';
 import { startLocalRegistry } from './local-registry.js';
+import { loadedBy } from '../support/loaded-code.js';
 import { background, type Background } from '../support/wardkeep.js';
 
 jest.setTimeout(300_000);
@@ -113,6 +114,12 @@ describe('when npm installs the archive into an empty prefix', () => {
     const versions = Object.values({ ...dependencies, ...optionalDependencies });
     expect(versions.length).toBeGreaterThan(20);
     expect(versions.filter((version) => !/^\d+\.\d+\.\d+(-[\w.]+)?$/.test(String(version)))).toEqual([]);
+  });
+
+  it.each(['wardkeep', 'wardkeep-guardian'])('provides a %s command that loads little to print its version', (name) => {
+    const { stdout, bytes } = loadedBy(installed(`bin/${name}`), '--version');
+    expect(stdout).toMatch(/^\d+\.\d+\.\d+\+/);
+    expect(bytes).toBeLessThan(150_000);
   });
 
   it('provides a wardkeep command that enrols and recovers outside the checkout', async () => {

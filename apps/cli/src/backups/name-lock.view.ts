@@ -9,9 +9,6 @@ const DOUBTS: Readonly<Record<SeedDoubt, string>> = {
   'after-loss': 'it was saved after the device was lost',
 };
 
-export const UNMATCHED_STEP =
-  'backups without memorable information exist under this name, and guardians have yet to match one to this claim. Ask each to do so, on the recovery kit, on the phone number or email address that was enrolled, or on knowing the member. They may be a namesake’s.';
-
 export const doubtLine = (backupId: string, doubt: SeedDoubt): string =>
   `DO NOT KEEP USING the seeds of backup ${backupId}. Someone else may know them: ${DOUBTS[doubt]}.`;
 

@@ -6,7 +6,8 @@ import {
   type EvidenceReport,
 } from '@wardkeep/client/internal';
 import { earliest, isClosedStatus, reasonOf, type VoteReason } from '@wardkeep/protocol/internal';
-import { doubtLine, earlierLine, UNMATCHED_STEP } from '../backups/name-lock.view.js';
+import { doubtLine, earlierLine } from '../backups/name-lock.view.js';
+import { UNMATCHED_STEP } from '../command/name-lock-advice.js';
 import { pendingActLines } from '../backups/pending-acts.view.js';
 import { NO_BACKUP_ADVICE, versionLine } from '../command/advice.js';
 import { heirsLines } from '../inheritance/claim.view.js';

@@ -1,5 +1,7 @@
 import type { NotApprovedError } from '@wardkeep/client/internal';
-import { UNMATCHED_STEP } from '../backups/name-lock.view.js';
+
+export const UNMATCHED_STEP =
+  'backups without memorable information exist under this name, and guardians have yet to match one to this claim. Ask each to do so, on the recovery kit, on the phone number or email address that was enrolled, or on knowing the member. They may be a namesake’s.';
 
 /** Advice about backups that are locked by a name. */
 export function findNameLockAdvice(code: string, extras: Readonly<Record<string, unknown>>): readonly string[] | null {

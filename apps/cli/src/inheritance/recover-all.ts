@@ -9,7 +9,8 @@ import {
   type OpenedItems,
 } from '@wardkeep/client/internal';
 import { isWordless, type SeedDoubt } from '@wardkeep/protocol/internal';
-import { doubtLine, earlierLine, HEIRS_DOUBT_STEP, UNMATCHED_STEP } from '../backups/name-lock.view.js';
+import { doubtLine, earlierLine, HEIRS_DOUBT_STEP } from '../backups/name-lock.view.js';
+import { UNMATCHED_STEP } from '../command/name-lock-advice.js';
 import { CliError } from '../command/cli-error.js';
 import type { Call, CommandOutcome } from '../command/define-command.js';
 import { withDevice } from '../command/device-state.js';

@@ -7,7 +7,7 @@ import {
   type ClaimStatusReport,
   type Recovered,
 } from '@wardkeep/client/internal';
-import { UNMATCHED_STEP } from '../backups/name-lock.view.js';
+import { UNMATCHED_STEP } from '../command/name-lock-advice.js';
 import { CliError } from '../command/cli-error.js';
 import type { Call, CommandOutcome } from '../command/define-command.js';
 import { withDevice } from '../command/device-state.js';
