@@ -16,7 +16,7 @@ const USAGE = `usage: npm run test:simulation -- [OPTIONS]
   --lives M           how many random lives to run (default 1, or 0 with --script)
   --short             random lives of one owner and few claims
   --script NAME       run a scripted life or a group of them; may be repeated. The groups are "copies", "faults", "fires",
-                      "meetings", "name-locks", "owners", "quorums", "retention", "spares", "warnings" and "all"
+                      "invites", "meetings", "name-locks", "owners", "quorums", "retention", "spares", "warnings" and "all"
   --shrink-seconds S  how long to look for a shorter failing life (default 120)
   --no-shrink         the same as --shrink-seconds 0
   --ignore INVARIANT  do not report its violations; may be repeated

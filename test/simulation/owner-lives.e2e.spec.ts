@@ -7,6 +7,7 @@ describe.each([
   ['guardians meet her, or an impostor, around a claim of her death', 'meetings'],
   ['backups without a sentence meet namesakes, planters, thieves and running wallets', 'name-locks'],
   ['versions, plans and claims reach the end of their retention', 'retention'],
+  ['phones race for an invite, die halfway, or are tapped twice', 'invites'],
   ['she is warned, and pauses a claim', 'warnings'],
   ['she enrols while a guardian is down', 'spares'],
   ['restores forget vetoes, check-ins and renewals', 'fires'],

@@ -9,6 +9,7 @@ import { CLOCK_LIVES } from './clock-lives.js';
 import { COPY_LIVES } from './copy-lives.js';
 import { DEATH_CHECK_LIVES } from './death-check-lives.js';
 import { HOME_LIVES } from './home-lives.js';
+import { INVITE_LIVES } from './invite-lives.js';
 import { MEETING_LIVES } from './meeting-lives.js';
 import { NAME_LOCK_LIVES } from './name-lock-lives.js';
 import { NAME_LIVES } from './name-lives.js';
@@ -451,6 +452,7 @@ export const SCRIPTS: typeof FAULTS = {
   ...OWNERS,
   ...COPY_LIVES,
   ...FIRE_LIVES,
+  ...INVITE_LIVES,
   ...MEETING_LIVES,
   ...NAME_LOCK_LIVES,
   ...QUORUM_LIVES,
@@ -473,6 +475,7 @@ export const GROUPS = new Map(
     'faults-2': halfOfFaults(1),
     fires: FIRE_LIVES,
     homes: HOME_LIVES,
+    invites: INVITE_LIVES,
     meetings: MEETING_LIVES,
     'name-locks': NAME_LOCK_LIVES,
     owners: OWNERS,

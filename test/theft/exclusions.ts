@@ -180,7 +180,7 @@ export const TIMERS: Record<string, Coverage> = {
   ...each(['deathNotice', 'deathNoticeRest', 'reminder', 'firstReminder', 'windingDownSilence'], OF_MAIL),
   ...each(['kept', 'keptReleased'], OF_PERSONAL_DATA),
   ...each(['restartNotice', 'afresh'], 'It follows a fire, which can forget a report. The threat model accepts that.'),
-  ...each(['receiptedStaging', 'staging'], OF_STAGING),
+  ...each(['receiptedStaging', 'staging', 'inviteHold', 'inviteTurn'], OF_STAGING),
   ...each(['afterFirstHome', 'homeHandover'], 'The app’s home decides no release. The simulation moves it.'),
   ...each(['clockSkew'], 'All clocks are right here. The simulation sets them wrong.'),
 };

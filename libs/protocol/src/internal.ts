@@ -173,6 +173,7 @@ export * from './input/quoted-mail.js';
 export * from './input/stray-files.js';
 export * from './input/text-file.js';
 export * from './input/url.js';
+export * from './invite/held-use.js';
 export * from './invite/invite-code.js';
 export * from './invite/invite-use.js';
 export * from './invite/invite.js';

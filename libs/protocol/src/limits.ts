@@ -114,6 +114,10 @@ export const LIMITS = Object.freeze({
   clockSkewSeconds: 60,
   /** Minimum retention of an uncommitted version for which the guardian gave a receipt, in seconds. */
   receiptedStagingSeconds: 30 * 24 * 3600,
+  /** Time for which an uncommitted enrolment keeps its use of an invite against others, in seconds. */
+  inviteHoldSeconds: 5 * 60,
+  /** Time for which a guardian keeps a use of an invite for a device that is about to stage, in seconds. */
+  inviteTurnSeconds: 30,
   /** Retention of an uncommitted version without a receipt, in seconds. */
   stagingSeconds: 24 * 3600,
   /** Maximum increase of a policy number or backup version in one step, so that the numbers cannot be exhausted. */

@@ -127,7 +127,7 @@ describe('when a federation enrols only by invite', () => {
     await expect(checkInvite(first)).resolves.toBeUndefined();
     expect(await failureOf(checkInvite(late))).toBe('RefusedError INVITE_USED_UP');
     expect(await failureOf(enrolOn(late))).toBe('RefusedError INVITE_USED_UP');
-    expect(await failureOf(resumeEnrolment(late))).toBe('RefusedError INVITE_USED_UP');
+    expect(await failureOf(resumeEnrolment(late))).toBe('InputError NOT_ENROLLED');
     await enrolOn(first, newIdentity());
     const again = { backupId, identity: owner, memorable, secrets: secretsOf('seed of the owner') };
     expect(await commitRenewal(first, again)).toMatchObject({ backupVersion: 2, isUnderHeld: false });

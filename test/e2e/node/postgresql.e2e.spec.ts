@@ -114,7 +114,7 @@ describeOnPostgres('when two processes of one guardian share a PostgreSQL databa
   it('spends a single-use invite once when two owners use it concurrently', async () => {
     const { code, inviteId } = await replicatedInvite(federation, { uses: 1, by: 2 });
     const devices = await Promise.all([joinedBy(code), joinedBy(code)]);
-    const asLoser = ignoreCodes('INVITE_USED_UP', 'TOO_FEW_GUARDIANS');
+    const asLoser = ignoreCodes('INVITE_USED_UP', 'INVITE_HELD', 'TOO_FEW_GUARDIANS');
     await Promise.all(devices.map((device) => enrolPerson(federation, { device }).catch(asLoser)));
     for (const node of [first, twin]) {
       const { invites } = await node.get('/admin/v1/invites');

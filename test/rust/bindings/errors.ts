@@ -15,6 +15,7 @@ const PASSED_ON: Readonly<Record<string, readonly string[]>> = {
     ...BAD_INVITE,
     ...BAD_NAME,
     'INVITE_EXPIRED',
+    'INVITE_HELD',
     'INVITE_OTHER_NAME',
     'INVITE_REVOKED',
     'INVITE_USED_UP',

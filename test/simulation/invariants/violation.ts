@@ -6,6 +6,8 @@ export const INVARIANTS = {
   disclosure: 'a claimant learns that unmatched backups exist, and nothing else about them',
   retention: 'no guardian erases or loses a version that has to be kept',
   liveness: 'while q honest guardians respond, rightful requests succeed',
+  invites:
+    'an invite enrols people while it has uses and no longer, whoever is left out is told why, and a double tap begins one thing',
   'fail-closed': 'safety and retention also hold while reports are withheld',
   isolation: 'a damaged backup does not make a reshare leave another one behind',
   redundancy: 'every guardian holds every backup again, without its owner',

@@ -131,6 +131,8 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   NOT_CLAIMED: 'Open a claim first: wardkeep claim open INVITE',
   INVITE_EXPIRED: 'Ask a guardian for a new invite. This one can still open a claim: wardkeep claim open',
   INVITE_USED_UP: 'Ask a guardian for a new slip or invite. This one can still open a claim: wardkeep claim open',
+  INVITE_HELD:
+    'If that enrolment is yours, finish it on its device. Otherwise try later, or ask a guardian for a new invite.',
   INVITE_OTHER_NAME: 'Use the name on your slip, or ask a guardian for a slip with this name, then: wardkeep join SLIP',
   INVITE_REVOKED: 'Ask a guardian for a new slip or invite. This one can still open a claim: wardkeep claim open',
   INVITE_UNKNOWN: 'The guardians may have lost this invite in a restore. Ask for a new one, then: wardkeep join INVITE',

@@ -33,6 +33,7 @@ import {
   membershipForSealing,
 } from '../core/index.js';
 import { isProvenNotDone } from '../core/not-done.js';
+import { oneClaimAtATime } from '../core/one-at-a-time.js';
 import { describeAct } from '../owner/acts/pending-acts.js';
 import { performAct } from '../owner/acts/send-act.js';
 import { openForClaim } from '../core/refresh-federation.js';
@@ -71,7 +72,7 @@ const GRACE_MS = 1000;
 
 /**
  * Opens a claim on the backups of an identity. The session keys are stored before the claim is sent, and only this
- * device can continue it.
+ * device can continue it. A call that repeats a running one shares its result.
  *
  * @example
  * ```ts
@@ -84,7 +85,11 @@ const GRACE_MS = 1000;
  * @throws TooFewGuardiansError if no guardian accepts; with the code CLAIMS_FULL or RATE_LIMITED, pass an `admissionCode` or wait.
  *   With `isPending` the device keeps the claim, which guardians may have
  */
-export async function openClaim(context: ClientContext, input: OpenClaimInput): Promise<ClaimOpened> {
+export function openClaim(context: ClientContext, input: OpenClaimInput): Promise<ClaimOpened> {
+  return oneClaimAtATime(context, ['openClaim', input], () => openNewClaim(context, input));
+}
+
+async function openNewClaim(context: ClientContext, input: OpenClaimInput): Promise<ClaimOpened> {
   await cryptoReady();
   const federation = await openForClaim(context, input.federationId);
   const documents = sealDocuments(context, input.evidence ?? []);

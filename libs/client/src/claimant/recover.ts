@@ -23,6 +23,7 @@ import {
   type ClientContext,
   type Outcome,
 } from '../core/index.js';
+import { createCallQueue } from '../core/one-at-a-time.js';
 import { awaitedIn } from '../core/awaited-guardians.js';
 import { acrossEpochs } from '../core/across-epochs.js';
 import { loadClaim, type OpenedClaim } from './claim/claim-session.js';
@@ -131,8 +132,14 @@ export function recover(context: ClientContext, input: RecoverInput): Promise<Re
   return recoverReviewed(context, input);
 }
 
+/** Two recoveries at once would spend two guesses on one attempt, and could give one claim two new owner keys. */
+const oneAtATime = createCallQueue();
+
 /** As {@link recover}, with a pause between the take-over and the rotation. */
-export async function recoverReviewed(
+export const recoverReviewed: typeof openAndTakeOver = (context, input, review) =>
+  oneAtATime(context, () => openAndTakeOver(context, input, review));
+
+async function openAndTakeOver(
   context: ClientContext,
   input: RecoverInput & { readonly mayTakeOver?: (secrets: readonly BackupSecret[], of: ManifestHeader) => boolean },
   review?: ReviewConditions,

@@ -11,6 +11,7 @@ import {
   type StatementId,
 } from '@wardkeep/protocol/internal';
 import { askTime } from '../core/ask-time.js';
+import { oneClaimAtATime } from '../core/one-at-a-time.js';
 import {
   changeState,
   InputError,
@@ -60,7 +61,11 @@ export interface ClaimJoined {
  * @throws ProtocolError as `normalizeIdentity`; RefusedError such as CLAIM_NOT_FOUND, CLAIM_CLOSED, JOINS_FULL;
  *   TooFewGuardiansError. See `ClientError.isPending`
  */
-export async function joinClaim(context: ClientContext, input: JoinClaimInput): Promise<ClaimJoined> {
+export function joinClaim(context: ClientContext, input: JoinClaimInput): Promise<ClaimJoined> {
+  return oneClaimAtATime(context, ['joinClaim', input], () => joinOrResend(context, input));
+}
+
+async function joinOrResend(context: ClientContext, input: JoinClaimInput): Promise<ClaimJoined> {
   await cryptoReady();
   const claimId = findClaimCode(input.claim) ?? statementIdField.safeParse(input.claim.trim()).data;
   if (claimId === undefined) throw new InputError('INPUT_INVALID', 'not a valid claim code');

@@ -23,8 +23,8 @@ const TIMEOUT_MS = 8000;
  * await checkInvite(context);
  * ```
  * @param federationId - optional if the device has joined only one
- * @throws RefusedError INVITE_EXPIRED, INVITE_REVOKED, INVITE_UNKNOWN, INVITE_USED_UP or COPIES_NEEDED if no guardian
- *   accepts the invite, and so many refuse it that the rest are no quorum
+ * @throws RefusedError INVITE_EXPIRED, INVITE_REVOKED, INVITE_UNKNOWN, INVITE_USED_UP, INVITE_HELD or COPIES_NEEDED if no
+ *   guardian accepts the invite, and so many refuse it that the rest are no quorum
  * @throws InputError NOT_JOINED
  */
 export async function checkInvite(context: ClientContext, federationId?: FederationId): Promise<void> {

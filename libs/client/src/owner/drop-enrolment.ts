@@ -2,6 +2,7 @@
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import type { BackupId } from '@wardkeep/protocol/internal';
 import { type ClientContext, InputError, openFederation } from '../core/index.js';
+import { oneSavingAtATime } from '../core/one-at-a-time.js';
 import { isSealedFor } from './enrolment/stage-and-commit.js';
 import { discardPending, getPending } from './enrolment/stored-enrolment.js';
 import { reaffirmPolicy } from './reaffirm-policy.js';
@@ -20,13 +21,15 @@ import { reaffirmPolicy } from './reaffirm-policy.js';
  * @throws InputError NOT_ENROLLED; INPUT_INVALID if the commit is signed for the current guardians, who may already
  *   have it
  */
-export async function dropEnrolment(context: ClientContext, backupId?: BackupId): Promise<void> {
-  await cryptoReady();
-  const stored = await getPending(context, backupId);
-  const { config } = await openFederation(context, stored.federationId);
-  if (stored.commit !== null && isSealedFor(stored, config)) {
-    throw new InputError('INPUT_INVALID', 'enrolment is already committed and can only be resumed');
-  }
-  await discardPending(context, stored);
-  await reaffirmPolicy(context, stored);
+export function dropEnrolment(context: ClientContext, backupId?: BackupId): Promise<void> {
+  return oneSavingAtATime(context, ['dropEnrolment', backupId], async () => {
+    await cryptoReady();
+    const stored = await getPending(context, backupId);
+    const { config } = await openFederation(context, stored.federationId);
+    if (stored.commit !== null && isSealedFor(stored, config)) {
+      throw new InputError('INPUT_INVALID', 'enrolment is already committed and can only be resumed');
+    }
+    await discardPending(context, stored);
+    await reaffirmPolicy(context, stored);
+  });
 }

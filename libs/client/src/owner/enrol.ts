@@ -19,11 +19,13 @@ import {
 import { itemsUnderNameOf } from './enrolment/claimed-name.js';
 import { isUnattendedVersion } from './enrolment/stored-enrolment.js';
 import { requireClaimsAnswered } from './open-claims.js';
+import { InviteTurn } from './enrolment/invite-turn.js';
 import { isKeyReported } from './enrolment/refused-key.js';
 import { requireSoundBackup } from './enrolment/require-sound.js';
 import { LATEST_NUMBER_FIELDS } from './enrolment/stage.js';
 import {
   FIRST_NUMBERS,
+  ownerOf,
   sealVersion,
   storeVersion,
   type VersionNumbers,
@@ -31,9 +33,11 @@ import {
 } from './enrolment/seal-version.js';
 import { nameVaultShares } from './inspect-vault-shares.js';
 import { lineageOf } from './life-events/lineage.js';
+import type { DeviceOwnerKey } from './owner-key.js';
 import { continueEnrolment } from './resume-enrolment.js';
 import { refreshFederation, refreshIfStale } from '../core/refresh-federation.js';
 import { hasChangedKeys, isEpochMismatch } from '../core/across-epochs.js';
+import { oneSavingAtATime } from '../core/one-at-a-time.js';
 import { preconnect } from '../core/transport.js';
 
 /** Input to {@link enrol}. */
@@ -55,7 +59,8 @@ const MAX_ATTEMPTS = 3;
 
 /**
  * Enrols a new backup. The device encrypts and splits it, every guardian verifies and stores its parts, and the device
- * commits once it has enough signed receipts. `resumeEnrolment` continues an interrupted enrolment.
+ * commits once it has enough signed receipts. `resumeEnrolment` continues an interrupted enrolment. Calls on one store run
+ * one at a time, and a call that repeats a running one shares its result.
  *
  * @example
  * ```ts
@@ -69,16 +74,19 @@ const MAX_ATTEMPTS = 3;
  * @throws ClaimOpenError if a claim is open on the device's backups under this name; nothing is stored
  * @throws TooFewGuardiansError with every guardian's outcome; the pending enrolment stays stored
  * @throws RefusedError OWNER_KEY_OVERRIDDEN if the device's key is reported stolen; nothing stays stored. See `mayMakeNewKey`
+ * @throws RefusedError INVITE_USED_UP, and nothing stays stored; INVITE_HELD while unfinished enrolments hold the last uses
  * @throws InputError NOT_JOINED, INPUT_INVALID, VAULT_SHARE_DAMAGED, VAULT_PASSWORD_WRONG, VAULT_SHARES_TOGETHER
  * @throws InputError SECRET_BROKEN if a checksum fails, or a file is blank or a shortcut. The kind `note` takes any text
  * @throws InputError MEMORABLE_MISSING without `memorable` or `lock`; GROUND_MISSING, UPDATE_PUT_OFF with `lock`
  * @throws InputError SECRET_UNCHECKED if a page cannot fetch the word lists for a seed
  * @throws ProtocolError as `normalizeIdentity`, `requireWholeName` and `sealBackup`
  */
-export async function enrol(context: ClientContext, request: EnrolRequest): Promise<EnrolmentResult> {
-  await cryptoReady();
-  await requireSoundBackup(request);
-  return enrolVersion(context, request, FIRST_NUMBERS);
+export function enrol(context: ClientContext, request: EnrolRequest): Promise<EnrolmentResult> {
+  return oneSavingAtATime(context, ['enrol', request], async () => {
+    await cryptoReady();
+    await requireSoundBackup(request);
+    return enrolVersion(context, request, FIRST_NUMBERS);
+  });
 }
 
 /** Enrols one version of a backup with the federation that the request names. */
@@ -105,6 +113,23 @@ export async function sealAndEnrol(
 ): Promise<EnrolmentResult> {
   // Awaited later; this prevents an unhandled rejection in the meantime.
   joining?.catch(() => undefined);
+  const owner = ownerOf(context, await readState(context), federation, numbers);
+  const turn = new InviteTurn(context, owner);
+  try {
+    return await enrolWithKey(context, federation, request, numbers, { joining, owner, turn });
+  } catch (error) {
+    await turn.leave();
+    throw error;
+  }
+}
+
+async function enrolWithKey(
+  context: ClientContext,
+  federation: JoinedFederation,
+  request: VersionRequest,
+  numbers: VersionNumbers,
+  { joining, owner, turn }: { joining: Promise<JoinedFederation> | undefined; owner: DeviceOwnerKey; turn: InviteTurn },
+): Promise<EnrolmentResult> {
   receiptsNeeded(federation, request);
   const backupId = numbers.origin === null ? null : backupIdOf(numbers.origin);
   const named = await nameVaultShares(context, request.secrets, {
@@ -125,10 +150,13 @@ export async function sealAndEnrol(
   const mayMakeNewKey = request.mayMakeNewKey === true && numbers.origin === null && numbers.hasNewKey !== true;
   for (let attempt = 1; ; attempt++) {
     const correction = clockCorrection(context, federation);
-    // The freshness check overlaps with Argon2id, and finishes before anything is stored or sent.
+    // The freshness check and the turn overlap with Argon2id, and finish before anything is stored.
+    const confirmed = confirming ?? refreshIfStale(context, next.federation);
+    const isFirst = attempt === 1 && numbers.origin === null;
     const [current, sealed] = await Promise.all([
-      confirming ?? refreshIfStale(context, next.federation),
-      sealVersion(context, next.federation, request, named, next.numbers),
+      confirmed,
+      sealVersion(context, next.federation, request, named, next.numbers, owner),
+      isFirst && confirmed.then((fresh) => turn.take(fresh)),
     ]);
     confirming = undefined;
     const isMisdated = attempt === 1 && Math.abs(clockCorrection(context, current) - correction) > TOLERANCE_MS;
@@ -138,8 +166,8 @@ export async function sealAndEnrol(
     }
     const beforeCommit: Check | undefined = mustAsk ? await askAboutClaims(context, current, sealed) : undefined;
     mustAsk = beforeCommit !== undefined;
-    const stored = await storeVersion(context, sealed);
-    const numbers = { ...next.numbers, origin: sealed.origin };
+    const stored = await storeVersion(context, sealed, numbers);
+    const used = { ...next.numbers, origin: sealed.origin };
     const options = { ...clampReceipts(current, request), isUnattended: request.isUnattended };
     try {
       return await stageAndCommit(context, current, stored, { ...options, beforeCommit });
@@ -157,7 +185,7 @@ export async function sealAndEnrol(
           { ...options, undoesDeletion: true },
           beforeCommit === undefined,
         );
-      const higher = isMoved ? nextNumbers(numbers) : higherNumbers(error, numbers);
+      const higher = isMoved ? nextNumbers(used) : higherNumbers(error, used);
       if (higher === null) throw error;
       next = { federation: latest, numbers: higher };
     }

@@ -2,6 +2,7 @@
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import type { BackupSecret, IdentityInput } from '@wardkeep/protocol/internal';
 import { federationOf, type ClientContext } from '../core/index.js';
+import { oneSavingAtATime } from '../core/one-at-a-time.js';
 import { type EnrolRequest, sealAndEnrol } from './enrol.js';
 import { requireSoundBackup } from './enrolment/require-sound.js';
 import { FIRST_NUMBERS } from './enrolment/seal-version.js';
@@ -24,7 +25,7 @@ import { confirmAndStore, discover } from '../federation/join.js';
  * @param memorable - the memorable information as typed; null for a will; undefined with the option `lock: 'name'`
  * @throws as `join` and `enrol`; after a successful join, `resumeEnrolment` continues an interrupted enrolment
  */
-export async function joinAndEnrol(
+export function joinAndEnrol(
   context: ClientContext,
   invite: string | FedimintMeta,
   secret: BackupSecret,
@@ -32,11 +33,13 @@ export async function joinAndEnrol(
   memorable: string | null | undefined,
   options: Partial<Omit<EnrolRequest, 'federationId' | 'identity' | 'memorable'>> = {},
 ): Promise<EnrolmentResult> {
-  await cryptoReady();
-  await requireSoundBackup({ identity, secrets: options.secrets ?? [secret] });
-  const discovered = await discover(context, inviteCodeOf(invite));
-  const { federationId, membership, announcements } = discovered;
-  const request = { secrets: [secret], ...options, federationId, identity, memorable };
-  const federation = federationOf(context, membership, announcements);
-  return sealAndEnrol(context, federation, request, FIRST_NUMBERS, confirmAndStore(context, discovered));
+  return oneSavingAtATime(context, ['joinAndEnrol', invite, secret, identity, memorable, options], async () => {
+    await cryptoReady();
+    await requireSoundBackup({ identity, secrets: options.secrets ?? [secret] });
+    const discovered = await discover(context, inviteCodeOf(invite));
+    const { federationId, membership, announcements } = discovered;
+    const request = { secrets: [secret], ...options, federationId, identity, memorable };
+    const federation = federationOf(context, membership, announcements);
+    return sealAndEnrol(context, federation, request, FIRST_NUMBERS, confirmAndStore(context, discovered));
+  });
 }

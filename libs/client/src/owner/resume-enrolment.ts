@@ -3,6 +3,7 @@ import { cryptoReady } from '@wardkeep/crypto/internal';
 import type { BackupId } from '@wardkeep/protocol/internal';
 import { acrossEpochs } from '../core/across-epochs.js';
 import { ClaimOpenError, type ClientContext, readState } from '../core/index.js';
+import { oneSavingAtATime } from '../core/one-at-a-time.js';
 import { refreshFederation } from '../core/refresh-federation.js';
 import { itemsUnderNameOf } from './enrolment/claimed-name.js';
 import { findCommitted } from './enrolment/find-committed.js';
@@ -46,10 +47,12 @@ export interface ResumeOptions extends ReceiptOptions {
  * ```
  * @param backupId - optional if only one enrolment is pending
  * @throws InputError NOT_ENROLLED if none is pending; ENROLMENT_OUTDATED if the guardians have changed and do not have
- *   the backup, its policy has changed since, or it has waited for 30 days: drop it and enrol again
+ *   the backup, its policy has changed since, it has waited for 30 days, or another owner has needed its invite: drop it
+ *   and enrol again
  * @throws InputError BACKUP_DELETED if another device has deleted the backup, or a deletion covers this version too
  * @throws RefusedError OWNER_KEY_REPLACED if another device has taken the backup over, which ends the enrolment
  * @throws RefusedError OWNER_KEY_OVERRIDDEN if the key is reported stolen, which ends it unless the call `isUnattended`
+ * @throws RefusedError INVITE_USED_UP, which ends it in the same way
  * @throws TooFewGuardiansError, ClaimOpenError as `enrol`
  */
 export function resumeEnrolment(
@@ -57,7 +60,9 @@ export function resumeEnrolment(
   backupId?: BackupId,
   options: ResumeOptions = {},
 ): Promise<EnrolmentResult> {
-  return continueEnrolment(context, backupId, options, false);
+  return oneSavingAtATime(context, ['resumeEnrolment', backupId, options], () =>
+    continueEnrolment(context, backupId, options, false),
+  );
 }
 
 /**

@@ -12,4 +12,6 @@ export const holdingsResponse = z.object({
   committed: manifestIds,
   /** Those of them with shares of the current epoch and no known damage. */
   intact: manifestIds,
+  /** Those that it has erased uncommitted, which voids its receipt. */
+  dropped: manifestIds.optional(),
 });

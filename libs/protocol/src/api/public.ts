@@ -19,6 +19,7 @@ import {
   inIndexOrder,
   nonceField,
   pointField,
+  signingKeyField,
   statementIdField,
   timestampField,
 } from '../statements/fields.js';
@@ -284,8 +285,24 @@ export const problemResponse = z.looseObject({
 export type Problem = z.infer<typeof problemResponse>;
 
 /** POST /v1/enrolments/invite: whether an invite admits a new owner. If not, the response is the problem that staging would give. */
-export const checkInviteRequest = z.object({ tokenKey: inviteUse.shape.tokenKey });
-export const checkInviteResponse = z.object({ status: z.literal('open') });
+export const checkInviteRequest = z.object({
+  tokenKey: inviteUse.shape.tokenKey,
+  /** Asks for a turn to stage with this owner key, so that devices do not split the last uses between them. */
+  turn: z
+    .object({
+      ownerKey: signingKeyField,
+      tokenSignature: inviteUse.shape.tokenSignature,
+      /** Gives the turn back. */
+      isLeaving: z.boolean().optional(),
+    })
+    .optional(),
+});
+export type CheckInviteRequest = z.infer<typeof checkInviteRequest>;
+export const checkInviteResponse = z.object({
+  /** `wait` answers only a request for a turn: other devices have the turns that are left. */
+  status: z.enum(['open', 'wait']),
+});
+export type CheckInviteResponse = z.infer<typeof checkInviteResponse>;
 
 /** GET /v1/portal: the portal files that a node serves, and their digest. */
 export interface PortalResponse {

@@ -40,6 +40,8 @@ impl Client {
     ///   wallet lacks.
     /// - [`ErrorCode::InviteAltered`]: An invite code has a wrong character.
     /// - [`ErrorCode::InviteExpired`]: The invite has expired.
+    /// - [`ErrorCode::InviteHeld`]: Unfinished enrolments hold the invite's last uses. They lose them after five
+    ///   minutes, while all guardians are online.
     /// - [`ErrorCode::InviteOtherName`]: The slip names another person, or the owner key needs a slip for this name.
     /// - [`ErrorCode::InvitePrefix`]: The text contains no code that starts with `wk1`.
     /// - [`ErrorCode::InviteRevoked`]: The invite was revoked.

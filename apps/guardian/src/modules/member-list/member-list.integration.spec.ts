@@ -282,7 +282,7 @@ describeOnBothEngines('when a guardian lists her members', (databases) => {
     const grace = await add(GRACE);
     const first = await tokenOf(grace);
     await enrol('closed tab', GRACE, first, { isCommitted: false });
-    expect(await enrol('grace', GRACE, first)).toBe('INVITE_USED_UP');
+    expect(await enrol('grace', GRACE, first)).toBe('INVITE_HELD');
     expect(await enrol('grace', GRACE, await tokenOf(grace))).toBe('ok');
     expect((await viewOf(grace)).isProtected).toBe(true);
   });

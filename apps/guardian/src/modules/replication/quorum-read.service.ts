@@ -10,10 +10,13 @@ import { type QuorumReadSubject, SharedStatementService } from './shared-stateme
 import { type IntakeResult, StatementIntakeService } from './statement-intake.service.js';
 
 const reject = defineProblems({
-  /** The quorum read failed: too few peers responded. */
+  /** Too few peers responded to a check that must come first. */
   PEERS_NOT_ASKED: 503,
 });
 const RETRY_AFTER_SECONDS = 3;
+
+export const peersNotAsked = (detail: string): Error =>
+  reject('PEERS_NOT_ASKED', detail, { retryAfter: RETRY_AFTER_SECONDS });
 
 /** How long a quorum read stays valid, from its start. */
 const FRESH_MS = 5000;
@@ -104,7 +107,7 @@ export class QuorumReadService {
     if (responded < needed) responded += await this.#readFromAll(unreachable, query, needed - responded);
     if (responded >= needed) return;
     const detail = `${responded} other guardians reported their statements about the claim, needed ${needed}`;
-    throw reject('PEERS_NOT_ASKED', detail, { retryAfter: RETRY_AFTER_SECONDS });
+    throw peersNotAsked(detail);
   }
 
   /** Waits for all peers, but only briefly once enough have responded. Late responses are still processed. */

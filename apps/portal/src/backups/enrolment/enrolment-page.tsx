@@ -44,8 +44,9 @@ export default function EnrolmentPage(): React.JSX.Element {
   if (overview.data === undefined) return overview.error === null ? <Waiting /> : <Problem error={overview.error} />;
   const federation = overview.data.federations.find((each) => each.federationId === enrolment?.federationId);
   if (enrolment === undefined || federation === undefined) {
-    // This refusal has ended the enrolment.
-    if (errorCode(task.error) === 'OWNER_KEY_OVERRIDDEN') return <Problem error={task.error} />;
+    // These refusals end the enrolment.
+    const code = errorCode(task.error);
+    if (code === 'OWNER_KEY_OVERRIDDEN' || code === 'INVITE_USED_UP') return <Problem error={task.error} />;
     return task.isRunning || isLeaving ? <Waiting /> : <Absent to="/backups" />;
   }
   const { size } = federation;

@@ -15,6 +15,7 @@ import {
   type ClientContext,
   type StoredBackup,
 } from '../../core/index.js';
+import { oneSavingAtATime } from '../../core/one-at-a-time.js';
 import { findActs, withPendingPolicy } from '../acts/pending-acts.js';
 import { changeOtherItems, type OtherItemsReached } from '../change-contact-for-owner.js';
 import { requireUndoubted } from '../doubted.js';
@@ -93,7 +94,11 @@ export async function previewRenewal(context: ClientContext, request: RenewReque
  * ```
  * @throws InputError CHANGE_NOT_CONFIRMED, and as `previewRenewal` and `enrol`
  */
-export async function renew(
+export function renew(context: ClientContext, request: RenewRequest & Consent): Promise<RenewalResult> {
+  return oneSavingAtATime(context, ['renew', request], () => renewWithConsent(context, request));
+}
+
+async function renewWithConsent(
   context: ClientContext,
   { consent, ...request }: RenewRequest & Consent,
 ): Promise<RenewalResult> {

@@ -5,6 +5,7 @@ import {
   MovedError,
   RefusedError,
   quorumError,
+  readState,
   type ClientContext,
   type Collected,
   type StoredEnrolment,
@@ -13,6 +14,7 @@ import {
   rejectionsWith,
 } from '../../core/index.js';
 import { asPending, isProvenNotDone } from '../../core/not-done.js';
+import { isSameBackup } from '../same-backup.js';
 import { weighKeyRefusals } from './refused-key.js';
 import { stageAgain } from './stage.js';
 import { hasFreshReceipts, parseEnvelopeOf } from '@wardkeep/protocol/internal';
@@ -48,7 +50,13 @@ export async function commit(
     await stageAgain(context, federation, stored, lacking);
     committed = await sendCommit(context, federation, stored, need);
   }
-  if (rejectionsWith(committed.outcomes, 'BACKUP_SUPERSEDED').length === committed.outcomes.length) {
+  const dropped = rejectionsWith(committed.outcomes, 'BACKUP_SUPERSEDED').length;
+  // Guardians drop an unfinished new backup early if another owner needs its use of the invite.
+  if (committed.ok.length === 0 && dropped >= federation.config.size.recoverThreshold) {
+    const { backups } = await readState(context);
+    if (!backups.some((backup) => isSameBackup(backup, stored))) await failExpired(context, stored);
+  }
+  if (dropped === committed.outcomes.length) {
     const { body } = parseEnvelopeOf(stored.commit ?? '', 'commit');
     if (!hasFreshReceipts(body, federation.config.size, federationTime(context, federation)))
       await failExpired(context, stored);

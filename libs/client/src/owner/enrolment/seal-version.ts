@@ -31,6 +31,7 @@ import {
 import { federationTime } from '../../core/clock-correction.js';
 import {
   changeState,
+  InputError,
   withProgress,
   readState,
   withEntry,
@@ -119,10 +120,10 @@ export async function sealVersion(
   version: VersionToEnrol,
   { secrets, vaultShares }: NamedSecrets,
   numbers: VersionNumbers,
+  owner: DeviceOwnerKey,
 ): Promise<SealedVersion> {
   const { federationId } = federation;
   const state = await readState(context);
-  const owner = ownerOf(context, state, federation, numbers);
   const origin = numbers.origin ?? newOrigin(owner.stored.key, context.rng);
   const backupId = backupIdOf(origin);
   const now = federationTime(context, federation);
@@ -192,25 +193,35 @@ export async function sealVersion(
   return { entry, origin, owner, lookupId: await lookupId };
 }
 
-/** Stores a sealed version and its owner key, so that the enrolment survives a crash. */
+/**
+ * Stores a sealed version and its owner key, so that the enrolment survives a crash.
+ *
+ * @throws InputError STATE_BUSY if another process has given this store its first key since the version was begun
+ */
 export async function storeVersion(
   context: ClientContext,
   { entry, owner }: Pick<SealedVersion, 'entry' | 'owner'>,
+  { hasNewKey }: VersionNumbers,
 ): Promise<StoredEnrolment> {
-  await changeState(context, (latest) =>
-    withStagedPolicies({
+  await changeState(context, (latest) => {
+    const isStored = latest.owners.some(({ key }) => key === owner.stored.key);
+    if (
+      !isStored &&
+      hasNewKey !== true &&
+      latest.owners.some(({ federationId }) => federationId === entry.federationId)
+    )
+      throw new InputError('STATE_BUSY', 'another process has begun an enrolment with this device state');
+    return withStagedPolicies({
       ...withStagedPolicies(latest),
-      owners: latest.owners.some(({ key }) => key === owner.stored.key)
-        ? latest.owners
-        : [...latest.owners, owner.stored],
+      owners: isStored ? latest.owners : [...latest.owners, owner.stored],
       enrolments: withEntry(latest.enrolments, entry, (old) => isSameBackup(old, entry)),
-    }),
-  );
+    });
+  });
   return entry;
 }
 
 /** A backup keeps its owner key, which may be one that a recovery has installed. */
-function ownerOf(
+export function ownerOf(
   context: ClientContext,
   state: DeviceState,
   { federationId }: JoinedFederation,

@@ -73,7 +73,7 @@ export function clampReceipts(
  *
  * @param federation - the config that the version was sealed for
  * @throws TooFewGuardiansError with too few receipts or commits; the enrolment stays stored
- * @throws RefusedError OWNER_KEY_OVERRIDDEN, which ends the enrolment; InputError INPUT_INVALID
+ * @throws RefusedError OWNER_KEY_OVERRIDDEN or INVITE_USED_UP, which end the enrolment; InputError INPUT_INVALID
  */
 export async function stageAndCommit(
   context: ClientContext,
@@ -88,14 +88,14 @@ export async function stageAndCommit(
   const mayLackSpare =
     options.withoutSpare === true && typeof options.minReceipts !== 'number' && stored.backupVersion === 1;
   const need = mayLackSpare ? size.receiptsFor(1) : receiptsNeeded(federation, options);
+  // An owner who is not watching believes that the version will be saved, so it stays until she has seen the refusal.
+  const end = () => (options.isUnattended === true ? stopWaiting(context, stored) : discardPending(context, stored));
   const fail = async (error: unknown): Promise<never> => {
     if (!isKeyReported(error)) return failWaiting(context, stored, error);
-    // An owner who is not watching believes that the version will be saved, so it stays until she has seen the refusal.
-    if (options.isUnattended === true) await stopWaiting(context, stored);
-    else await discardPending(context, stored);
+    await end();
     throw error;
   };
-  const staging = await withProgress(context, 'stage', () => stage(context, federation, stored, need)).catch(fail);
+  const staging = await withProgress(context, 'stage', () => stage(context, federation, stored, need, end)).catch(fail);
   await options.beforeCommit?.().catch(fail);
   const entry = await saveCommit(context, federation, stored, staging, options.isUnattended);
   const committing = await withProgress(context, 'commit', () => commit(context, federation, entry)).catch(fail);

@@ -16,6 +16,7 @@ import {
   TooFewGuardiansError,
   Transfer,
   quorumError,
+  rejectionsWith,
   type ClientContext,
   type StoredEnrolment,
   type JoinedFederation,
@@ -38,6 +39,7 @@ interface Staging {
 /**
  * Stages with every guardian that has no receipt yet. A guardian that already has the version returns the same receipt.
  *
+ * @param onTurnedAway - called before the error if a new backup can get no quorum of receipts, because the invite is used up
  * @throws TooFewGuardiansError or RefusedError with too few receipts; those received are stored
  */
 export async function stage(
@@ -45,6 +47,7 @@ export async function stage(
   federation: JoinedFederation,
   stored: StoredEnrolment,
   need: number,
+  onTurnedAway: () => Promise<void>,
 ): Promise<Staging> {
   const version = versionOf(stored);
   const saved = await verifySaved(federation, stored, version);
@@ -56,6 +59,15 @@ export async function stage(
   const { receipts, outcomes } = await sendParts(context, federation, stored, { version, known, guardians, need });
   if (receipts.length < need) {
     await saveReceipts(context, stored, receipts);
+    const [usedUp, ...alike] = rejectionsWith(outcomes, 'INVITE_USED_UP');
+    if (
+      usedUp !== undefined &&
+      stored.backupVersion === 1 &&
+      alike.length + 1 >= federation.config.size.rejectionsToClose
+    ) {
+      await onTurnedAway();
+      throw usedUp;
+    }
     const missed = { step: 'stage', need, got: receipts.length };
     throw weighKeyRefusals(failureOf(need, receipts.length, outcomes), missed, outcomes, federation.config.size);
   }

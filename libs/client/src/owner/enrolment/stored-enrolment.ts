@@ -94,7 +94,7 @@ export async function failExpired(context: ClientContext, stored: StoredEnrolmen
   await replace(context, { ...stored, commit: null, isWaiting: undefined });
   throw new InputError(
     'ENROLMENT_OUTDATED',
-    'guardians keep an unfinished backup for only 30 days: drop it and enrol again',
+    'guardians keep an unfinished backup for only 30 days, or until another owner needs its invite: drop it and enrol again',
   );
 }
 

@@ -26,6 +26,7 @@ import {
 import { PendingRecordService } from '../storage/pending-record.service.js';
 import { VersionColumnsService } from '../storage/version-columns.service.js';
 import { VersionFloorService } from '../../peers/version-floor.service.js';
+import { InviteHoldService } from './invite-hold.service.js';
 
 /**
  * Handles the owner's commit, which makes a staged version current (docs/protocol/backups.md). A commit of any epoch is
@@ -55,6 +56,7 @@ export class CommitHandler implements StatementHandler<'commit'> {
     private readonly columns: VersionColumnsService,
     private readonly pending: PendingRecordService,
     private readonly floor: VersionFloorService,
+    private readonly holds: InviteHoldService,
   ) {}
 
   /** @param context - Omitted for a commit that is already stored. */
@@ -79,6 +81,7 @@ export class CommitHandler implements StatementHandler<'commit'> {
       throw backupProblem('BACKUP_SUPERSEDED', 'the receipts of this commit have expired: enrol a new version');
     if (commit.holders.length < current.size.minReceipts || commit.body.isUnattended === true)
       await this.floor.ensure();
+    await this.holds.requireStanding(commit, current);
     return commit;
   }
 

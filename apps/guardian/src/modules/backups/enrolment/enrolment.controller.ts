@@ -1,5 +1,7 @@
 import { Body, Controller } from '@nestjs/common';
 import {
+  type CheckInviteRequest,
+  type CheckInviteResponse,
   type CheckUpBody,
   type CheckUpResponse,
   type CommitRequest,
@@ -9,12 +11,11 @@ import {
   PUBLIC_API,
   type StageHead,
 } from '@wardkeep/protocol/internal';
-import { Database } from '../../../platform/database/index.js';
 import { Caller, type Payload, RawPayload, Route } from '../../../platform/http/index.js';
 import type { PeerCaller } from '../../peers/peer-auth.service.js';
-import { QuotaService } from '../storage/quota.service.js';
 import { CheckUpService } from './check-up.service.js';
 import { CommitService } from './commit.service.js';
+import { InviteTurnService } from './invite-turn.service.js';
 import { StagingService } from './staging.service.js';
 
 /** Enrolment and check-up endpoints. Owners authenticate with statements signed by the owner key. */
@@ -24,15 +25,13 @@ export class EnrolmentController {
     private readonly staging: StagingService,
     private readonly commits: CommitService,
     private readonly checkUps: CheckUpService,
-    private readonly quotas: QuotaService,
-    private readonly db: Database,
+    private readonly turns: InviteTurnService,
   ) {}
 
   /** Only guardians and the holders of an invite know its key. */
   @Route(PUBLIC_API.checkInvite)
-  async checkInvite(@Body() { tokenKey }: { readonly tokenKey: string }): Promise<{ status: 'open' }> {
-    await this.quotas.requireOpenInvite(this.db, tokenKey);
-    return { status: 'open' };
+  async checkInvite(@Body() body: CheckInviteRequest): Promise<CheckInviteResponse> {
+    return { status: await this.turns.check(body) };
   }
 
   /** Stages one version of a backup. Idempotent. */

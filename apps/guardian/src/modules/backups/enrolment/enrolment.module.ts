@@ -1,4 +1,5 @@
 import { Module } from '@nestjs/common';
+import { InvitesModule } from '../../federation/invites/invites.module.js';
 import { PoliciesModule } from '../policies/policies.module.js';
 import { BackupRetentionModule } from '../retention/backup-retention.module.js';
 import { BackupStorageModule } from '../storage/backup-storage.module.js';
@@ -10,6 +11,8 @@ import { CommitHandler } from './commit.handler.js';
 import { CommitService } from './commit.service.js';
 import { EnrolmentController } from './enrolment.controller.js';
 import { HoldingProofService } from './holding-proof.service.js';
+import { InviteHoldService } from './invite-hold.service.js';
+import { InviteTurnService } from './invite-turn.service.js';
 import { OwnerClaimsRegistry } from './owner-claims.registry.js';
 import { ReceiptHandler } from './receipt.handler.js';
 import { StagingAdmissionService } from './staging-admission.service.js';
@@ -19,7 +22,7 @@ const EXPORTED = [HoldingProofService, BackupCopyService, OwnerClaimsRegistry];
 
 /** Two-phase enrolment (stage, commit), delivery to absent guardians, and check-ups. */
 @Module({
-  imports: [BackupRetentionModule, BackupStorageModule, PoliciesModule],
+  imports: [BackupRetentionModule, BackupStorageModule, InvitesModule, PoliciesModule],
   controllers: [EnrolmentController],
   providers: [
     ...EXPORTED,
@@ -28,6 +31,8 @@ const EXPORTED = [HoldingProofService, BackupCopyService, OwnerClaimsRegistry];
     CheckUpService,
     CommitHandler,
     CommitService,
+    InviteHoldService,
+    InviteTurnService,
     ReceiptHandler,
     StagingAdmissionService,
     StagingService,

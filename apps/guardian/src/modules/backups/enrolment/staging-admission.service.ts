@@ -20,6 +20,7 @@ import { requireNewer, requireNewerPolicy, requireSmallStep } from '../policies/
 import type { NewBackup } from '../storage/backup-content.service.js';
 import { backupProblem, upgradeNeeded } from '../storage/backup-problems.js';
 import { BackupRepository, type VersionRow } from '../storage/backup.repository.js';
+import { isAbandoned } from '../storage/backup-rows.js';
 import { QuotaService } from '../storage/quota.service.js';
 import { RetainedVersionRepository } from '../storage/retained-version.repository.js';
 import { VersionInviteService } from '../storage/version-invite.service.js';
@@ -44,6 +45,9 @@ export type StagingRights =
     };
 
 type LiveVersions = Awaited<ReturnType<BackupRepository['listLive']>>;
+
+/** An abandoned version admits nobody, because it may have given its use of an invite back. */
+const isKnown = (versions: readonly VersionRow[]): boolean => !versions.every(isAbandoned);
 
 /** Decides whether a new version may be stored. */
 @Injectable()
@@ -70,7 +74,7 @@ export class StagingAdmissionService {
     const { policies } = await this.federation.current();
     const { ownerKey, origin } = manifest.header;
     const bytes = manifest.payload.length;
-    const request = { ownerKey, bytes, tokenKey, isKnownOwner: versions.length > 0, policies, now: this.clock.now() };
+    const request = { ownerKey, bytes, tokenKey, isKnownOwner: isKnown(versions), policies, now: this.clock.now() };
     await together([
       this.windingDown.requireEnrolmentOpen(async () => versions.some(({ status }) => status === 'committed')),
       this.quotas.require(this.db, request, ownerKey !== origin.ownerKey),
@@ -95,7 +99,7 @@ export class StagingAdmissionService {
     const byOwner = rights.kind === 'owner';
     const { ownerKey, backupId } = backup.enrolment.manifest.body.header;
     const { policies } = backup.membership;
-    const quota = { ownerKey, bytes: backup.storedBytes, isKnownOwner: versions.length > 0 || !byOwner, policies, now };
+    const quota = { ownerKey, bytes: backup.storedBytes, isKnownOwner: isKnown(versions) || !byOwner, policies, now };
     await together([
       byOwner
         ? this.rights.requireUnreported(tx, { ownerKey, backupId, lookupTag: backup.lookupTag })

@@ -239,7 +239,7 @@ describeOnBothEngines('when versions are staged', (databases) => {
       const results = await Promise.allSettled(sealed.map((each) => node.staging.stage(stageOf(each, TOKEN))));
       const codes = settledCodes(results);
       expect(codes.filter((code) => code === 'ok')).toHaveLength(1);
-      expect(codes.filter((code) => code === 'INVITE_USED_UP')).toHaveLength(49);
+      expect(codes.filter((code) => code === 'INVITE_HELD')).toHaveLength(49);
       const [invite] = await listRows(node.db, 'invites', {}, { shape: { used: 'integer' } });
       expect(invite).toEqual({ used: 1 });
       expect(await node.count('owners')).toBe(1);

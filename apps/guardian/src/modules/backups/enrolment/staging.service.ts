@@ -25,6 +25,8 @@ import { FederationService } from '../../membership/federation.service.js';
 import { FreezeService } from '../../membership/freeze.service.js';
 import { VersionFloorService } from '../../peers/version-floor.service.js';
 import { StatementService } from '../../statements/statement.service.js';
+import { InviteHoldService } from './invite-hold.service.js';
+import { InviteTurnService } from './invite-turn.service.js';
 import { StagingAdmissionService, type StagingRights } from './staging-admission.service.js';
 
 /** Approximate bytes that a version adds to the log and indexes, besides its payload. */
@@ -52,6 +54,8 @@ export class StagingService {
     private readonly content: BackupContentService,
     private readonly admission: StagingAdmissionService,
     private readonly floor: VersionFloorService,
+    private readonly holds: InviteHoldService,
+    private readonly turns: InviteTurnService,
   ) {}
 
   /**
@@ -59,14 +63,17 @@ export class StagingService {
    *
    * @param payload - Read only after the prechecks pass.
    * @throws ProblemError as {@link prepare}, {@link store} and `QuotaService.require`, a code of `verifyInviteUse` or
-   *   `verifyReceipt`, DISK_FULL, GUARDIAN_OUTDATED, and FEDERATION_WINDING_DOWN for a new backup.
+   *   `verifyReceipt`, DISK_FULL, GUARDIAN_OUTDATED, INVITE_HELD, and FEDERATION_WINDING_DOWN for a new backup.
    */
   async stage({ invite, receipts, ...statements }: StageHead, payload: Payload): Promise<string> {
     const manifest = await fromInput(() => parseEnvelopeOf(statements.manifest, 'manifest'));
     const versions = await this.backups.listVersions(this.db, manifest.body.header.backupId);
     const known = receiptOf(versions, manifest.id);
+    const { ownerKey } = manifest.body.header;
+    const verifyToken = () => this.tokenOf(invite, ownerKey);
     if (known === null) {
-      await this.admission.precheck(manifest.body, versions, invite?.tokenKey);
+      const precheck = () => this.admission.precheck(manifest.body, versions, invite?.tokenKey);
+      await this.holds.withUse(invite?.tokenKey, verifyToken, precheck);
       // Reserve nothing yet: an unauthenticated client could otherwise tie up the free disk space.
       await this.disk.assertCapacity();
     }
@@ -74,12 +81,14 @@ export class StagingService {
     if (known !== null) return known;
     if (needsVersionFloor(prepared.enrolment.policy.body) || isLockedByName(manifest.body.header))
       await this.floor.ensure();
-    const tokenKey = await this.tokenOf(invite, prepared);
+    const tokenKey = await verifyToken();
     const holders = await this.holdersOf(receipts, prepared);
     await this.reserveDisk(prepared.storedBytes);
-    return this.db.write((tx) =>
-      this.store(tx, prepared, { kind: 'owner', tokenKey, slipNonce: invite?.slipNonce, holders }),
-    );
+    const rights = { kind: 'owner', tokenKey, slipNonce: invite?.slipNonce, holders } as const;
+    const write = () => this.db.write((tx) => this.store(tx, prepared, rights));
+    const receipt = await this.holds.withUse(tokenKey, verifyToken, write);
+    if (tokenKey !== undefined) this.turns.end(tokenKey, ownerKey);
+    return receipt;
   }
 
   /** Reserves disk space for a received payload, or throws ProblemError DISK_FULL. */
@@ -159,10 +168,10 @@ export class StagingService {
     );
   }
 
-  private async tokenOf(invite: StageHead['invite'], { enrolment, membership }: PreparedStaging) {
+  private async tokenOf(invite: StageHead['invite'], ownerKey: string) {
     if (invite === undefined) return undefined;
-    const { ownerKey } = enrolment.manifest.body.header;
-    return fromInput(() => verifyInviteUse(invite, membership.federationId, ownerKey));
+    const { federationId } = await this.federation.current();
+    return fromInput(() => verifyInviteUse(invite, federationId, ownerKey));
   }
 
   private async holdersOf(

@@ -1,13 +1,12 @@
 import { Inject, Injectable } from '@nestjs/common';
 import {
   type GuardianIndex,
-  type Holdings,
   HOLDINGS_AT_ONCE,
   parseGuardianIndex,
   type SealedConfig,
 } from '@wardkeep/protocol/internal';
 import { ZodError } from 'zod';
-import { Database } from '../../../platform/database/index.js';
+import { Database, together } from '../../../platform/database/index.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { PeerClient } from '../../peers/peer.client.js';
@@ -15,15 +14,21 @@ import { isPeerFailure } from '../../peers/transport.js';
 import { StoredVersionRepository } from '../storage/stored-version.repository.js';
 
 /** Manifest ids. */
-export type Held = Readonly<Record<'committed' | 'intact', string[]>>;
+export type Held = Readonly<Record<'committed' | 'intact' | 'dropped', string[]>>;
+
+type HeldByGuardian = ReadonlyMap<GuardianIndex, Held>;
 
 /** The time before which t counted copies hold everything that was saved; null if no t copies combine. */
 type CopiesDate = () => Promise<number | null>;
+
+/** Longer than any request that commits. */
+const COMMITTING_MS = 60_000;
 
 /** Finds out which guardians, and which of their copies, hold some versions. */
 @Injectable()
 export class HoldingsService {
   #copiesDate: CopiesDate | null = null;
+  readonly #committing = new Set<{ readonly manifestId: string; readonly until: number }>();
 
   constructor(
     private readonly db: Database,
@@ -44,23 +49,59 @@ export class HoldingsService {
 
   async listOwn(manifestIds: readonly string[]): Promise<Held> {
     const { epoch } = (await this.federation.current()).current;
-    return this.versions.listHeld(this.db, manifestIds, epoch);
+    const marks = [...this.#committing].filter(({ until }) => performance.now() < until);
+    const committing = manifestIds.filter((id) => marks.some(({ manifestId }) => manifestId === id));
+    const [{ committed, intact }, dropped] = await together([
+      this.versions.listHeld(this.db, manifestIds, epoch),
+      this.versions.listAbandoned(this.db, manifestIds),
+    ]);
+    return { committed: [...new Set([...committed, ...committing])], intact, dropped };
+  }
+
+  /**
+   * Reports a version as committed while its commit is checked with the peers and stored. A peer that drops the version meanwhile
+   * then either says so in that check, or hears of the commit.
+   *
+   * @returns A function to call if the commit is refused.
+   */
+  markCommitting(manifestId: string): () => void {
+    const now = performance.now();
+    for (const old of this.#committing) if (old.until <= now) this.#committing.delete(old);
+    const mark = { manifestId, until: now + COMMITTING_MS };
+    this.#committing.add(mark);
+    return () => this.#committing.delete(mark);
   }
 
   /** Guardians that give no valid response are left out. */
-  async askAll(manifestIds: readonly string[], config: SealedConfig, signal?: AbortSignal): Promise<Holdings> {
+  askAll(manifestIds: readonly string[], config: SealedConfig, signal?: AbortSignal): Promise<HeldByGuardian> {
+    const indexes = config.guardians.map(({ index }) => index);
+    return this.ask(indexes, manifestIds, config, { signal });
+  }
+
+  /** As {@link askAll}, for some guardians. */
+  async ask(
+    indexes: readonly number[],
+    manifestIds: readonly string[],
+    config: SealedConfig,
+    options: { readonly signal?: AbortSignal | undefined; readonly timeoutMs?: number } = {},
+  ): Promise<HeldByGuardian> {
     const own = this.federation.findSelf(config)?.index;
     const holdings = new Map<GuardianIndex, Held>();
-    const requests = config.guardians.map(async ({ index }) => {
-      const held: Held = { committed: [], intact: [] };
+    const requests = indexes.map(async (index) => {
+      const held: Held = { committed: [], intact: [], dropped: [] };
       try {
         for (let from = 0; from < manifestIds.length; from += HOLDINGS_AT_ONCE) {
           const some = manifestIds.slice(from, from + HOLDINGS_AT_ONCE);
-          const { committed, intact } = await (index === own
+          const {
+            committed,
+            intact,
+            dropped = [],
+          } = await (index === own
             ? this.listOwn(some)
-            : this.peers.call(index, 'holdings', { manifestIds: some }, { signal }));
+            : this.peers.call(index, 'holdings', { manifestIds: some }, options));
           held.committed.push(...committed);
           held.intact.push(...intact);
+          held.dropped.push(...dropped);
         }
         holdings.set(parseGuardianIndex(index), held);
       } catch (error) {

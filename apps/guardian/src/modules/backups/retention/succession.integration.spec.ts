@@ -60,7 +60,7 @@ describeOnBothEngines('when a renewal is interrupted', (databases) => {
       expect(await statusesOn(400)).toEqual(['committed', 'staged']);
       await node.statements.accept({ text: renewal.commit }, `peer/${node.others[0]!}`);
       const ids = [renewal.sealed.manifest.id];
-      expect(await node.get(HoldingsService).listOwn(ids)).toEqual({ committed: ids, intact: ids });
+      expect(await node.get(HoldingsService).listOwn(ids)).toEqual({ dropped: [], committed: ids, intact: ids });
     },
   );
 

@@ -14,6 +14,8 @@ export const backupProblem = defineProblems({
   COPIES_NEEDED: 403,
   /** The invite has expired. */
   INVITE_EXPIRED: 403,
+  /** Unfinished enrolments hold the invite's last uses. They lose them after five minutes, while all guardians are online. */
+  INVITE_HELD: 409,
   /** The slip names another person, or the owner key needs a slip for this name. */
   INVITE_OTHER_NAME: 403,
   /** A first backup needs the enrolment token of an invite. */

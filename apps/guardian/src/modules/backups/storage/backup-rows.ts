@@ -53,6 +53,10 @@ export type DerivedColumns = Pick<BackupRow, 'policy' | 'policy_id' | 'policy_nu
 /** Statuses in which a version's content is still stored. */
 export const LIVE_STATUSES = ['staged', 'committed', 'quarantined'] as const satisfies readonly BackupStatus[];
 
+/** Whether a version was erased without ever being committed here. */
+export const isAbandoned = (row: Pick<VersionRow, 'status' | 'committed_at'>): boolean =>
+  row.status === 'superseded' && row.committed_at === null;
+
 export function isLive({ status }: { readonly status: BackupStatus }): boolean {
   return LIVE_STATUSES.some((live) => live === status);
 }

@@ -34,6 +34,17 @@ export class OwnerRepository {
     await tx.run(query.where('owner_key', '=', ownerKey).where('quota_bytes', '<', bytes));
   }
 
+  /** Takes back the quota of a slip that has enrolled nobody. */
+  async lowerQuota(tx: Tx, ownerKey: string, bytes: number): Promise<void> {
+    const query = kysely.updateTable('owners').set((eb) => ({ quota_bytes: eb('quota_bytes', '-', bytes) }));
+    await tx.run(query.where('owner_key', '=', ownerKey).where('quota_bytes', '>=', bytes));
+  }
+
+  /** Forgets a key that has enrolled nothing, so that it needs an invite again. */
+  async drop(tx: Tx, ownerKey: string): Promise<void> {
+    await tx.run(kysely.deleteFrom('owners').where('owner_key', '=', ownerKey));
+  }
+
   /** Lets a key enrol under any name, for good. */
   async free(tx: Tx, ownerKey: string): Promise<void> {
     await tx.run(kysely.updateTable('owners').set({ needs_slip: 0 }).where('owner_key', '=', ownerKey));

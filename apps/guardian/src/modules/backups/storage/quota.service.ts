@@ -73,11 +73,15 @@ export class QuotaService {
       throw isSlip(invite) ? exceeded() : usedUp(invite);
   }
 
-  /** @throws ProblemError INVITE_UNKNOWN, INVITE_REVOKED, INVITE_EXPIRED, INVITE_USED_UP or COPIES_NEEDED unless it admits a new owner key. */
-  async requireOpenInvite(reader: Reads, tokenKey: string): Promise<void> {
+  /**
+   * @returns The number of uses that are left.
+   * @throws ProblemError INVITE_UNKNOWN, INVITE_REVOKED, INVITE_EXPIRED, INVITE_USED_UP or COPIES_NEEDED unless it admits a new owner key.
+   */
+  async requireOpenInvite(reader: Reads, tokenKey: string): Promise<number> {
     const invite = await this.findInvite(reader, tokenKey, this.clock.now());
     if (invite.used >= invite.uses) throw usedUp(invite);
     await this.requireCopies();
+    return invite.uses - invite.used;
   }
 
   private async requireCopies(): Promise<void> {
@@ -233,7 +237,5 @@ const exceeded = () => backupProblem('QUOTA_EXCEEDED', 'payload exceeds the quot
 const usedUp = (invite: InviteRow) =>
   backupProblem(
     'INVITE_USED_UP',
-    isSlip(invite)
-      ? 'this slip has been used, perhaps by an enrolment that was interrupted'
-      : `all ${String(invite.uses)} uses of this invite are taken`,
+    isSlip(invite) ? 'this slip has been used' : `all ${String(invite.uses)} uses of this invite are taken`,
   );

@@ -120,6 +120,17 @@ export class StoredVersionRepository {
     return { committed: rows.map((row) => row.manifest_id), intact: intact.map((row) => row.manifest_id) };
   }
 
+  /** Those of some versions that were erased without ever being committed here. */
+  async listAbandoned(reader: Reads, manifestIds: readonly string[]): Promise<string[]> {
+    const query = kysely
+      .selectFrom('backups')
+      .select('manifest_id')
+      .where('manifest_id', 'in', manifestIds)
+      .where(UNINDEXED_STATUS, '=', 'superseded')
+      .where('committed_at', 'is', null);
+    return (await reader.all(query)).map((row) => row.manifest_id);
+  }
+
   /** When the first version after a time was committed here, from one index lookup. */
   async findFirstCommit(reader: Reads, after: number | null): Promise<number | null> {
     return (await reader.first(selectFirstCommit(after ?? 0)))?.committed_at ?? null;

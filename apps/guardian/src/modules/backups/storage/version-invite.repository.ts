@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { BACKUP_STATUSES } from '@wardkeep/protocol/internal';
 import { columnsOf, insertIfAbsent, kysely, precompile } from '../../../platform/database/index.js';
 import type { NewRow, Reads, RowOf, Tx } from '../../../platform/database/index.js';
 import { BACKUP } from './backup-rows.js';
@@ -6,6 +7,14 @@ import { BACKUP } from './backup-rows.js';
 const INVITE = { invite_id: 'text?', issuer_index: 'integer?', is_slip: 'integer?' } as const;
 const OF_VERSION = { ...INVITE, manifest_id: 'text', needs_slip: 'integer?', revoked_at: 'integer?' } as const;
 const OF_KEY = { ...INVITE, backup_id: 'text', lookup_tag: 'blob', revoked_at: 'integer?' } as const;
+const UNCOMMITTED = {
+  manifest_id: 'text',
+  owner_key: 'text',
+  status: BACKUP_STATUSES,
+  stored_bytes: 'integer',
+  staged_at: 'integer',
+} as const;
+export type UncommittedRow = RowOf<typeof UNCOMMITTED>;
 const STANDING = { ...BACKUP, invite_id: 'text' } as const;
 
 /** `invite_id` is null if the node knows of no invite. */
@@ -36,7 +45,17 @@ const selectOfBackup = precompile((backupId: string, limit: number) =>
     .limit(limit),
 );
 const selectOfKey = precompile((ownerKey: string) =>
-  withInvites.select(['b.backup_id', 'b.lookup_tag']).distinct().where('b.owner_key', '=', ownerKey),
+  withInvites
+    .select(['b.backup_id', 'b.lookup_tag'])
+    .distinct()
+    .where('b.owner_key', '=', ownerKey)
+    .where((eb) =>
+      eb.or([
+        eb('v.manifest_id', 'is not', null),
+        eb('b.committed_at', 'is not', null),
+        eb('b.status', '!=', 'superseded'),
+      ]),
+    ),
 );
 const insert = precompile((row: NewRow<'version_invites'>) => insertIfAbsent('version_invites', row));
 
@@ -52,7 +71,7 @@ export class VersionInviteRepository {
     return reader.all(selectOfBackup(backupId, limit), OF_VERSION);
   }
 
-  /** The names and invites of all versions that a key has made or taken over, in any status. */
+  /** The names and invites of all versions that a key has made or taken over, except those that have given their invite's use back. */
   listOfKey(reader: Reads, ownerKey: string): Promise<RowOf<typeof OF_KEY>[]> {
     return reader.all(selectOfKey(ownerKey), OF_KEY);
   }
@@ -70,6 +89,27 @@ export class VersionInviteRepository {
       .where('b.delete_at', 'is', null)
       .where('s.revoked_at', 'is', null);
     return reader.all(query, STANDING);
+  }
+
+  /**
+   * The versions under an invite of those keys that have never had one committed under it, by key.
+   *
+   * @param isSlip - A slip has one use, which any committed version has spent, even if another key has taken that over.
+   */
+  listUncommitted(reader: Reads, inviteId: string, isSlip: boolean): Promise<UncommittedRow[]> {
+    const under = kysely
+      .selectFrom('version_invites as v')
+      .innerJoin('backups as b', 'b.manifest_id', 'v.manifest_id')
+      .where('v.invite_id', '=', inviteId);
+    const enrolled = under.select('b.owner_key').where((eb) => eb.not(eb('b.committed_at', 'is', null)));
+    const query = under
+      .select(['b.manifest_id', 'b.owner_key', 'b.status', 'b.stored_bytes', 'b.staged_at'])
+      .where((eb) => (isSlip ? eb.not(eb.exists(enrolled)) : eb('b.owner_key', 'not in', enrolled)));
+    return reader.all(query.orderBy('b.owner_key'), UNCOMMITTED);
+  }
+
+  async drop(tx: Tx, manifestId: string): Promise<void> {
+    await tx.run(kysely.deleteFrom('version_invites').where('manifest_id', '=', manifestId));
   }
 
   /** Keeps a row that exists. */

@@ -8,7 +8,7 @@ export interface InviteRow {
   readonly inviteId: string;
   readonly issuerIndex: number;
   readonly uses: number;
-  /** Owners who enrolled with it on this node. */
+  /** Owner keys that have staged a version with it on this node, and have not given the use back. */
   readonly used: number;
   readonly quotaBytes: number;
   readonly createdAt: number;
@@ -110,6 +110,11 @@ export class InvitesRepository {
   /** @returns Whether a use was left. */
   async takeUse(tx: Tx, inviteId: string): Promise<boolean> {
     return (await tx.run(countUse(inviteId))) === 1;
+  }
+
+  async returnUse(tx: Tx, inviteId: string): Promise<void> {
+    const query = kysely.updateTable('invites').set((eb) => ({ used: eb('used', '-', 1) }));
+    await tx.run(query.where('invite_id', '=', inviteId).where('used', '>', 0));
   }
 
   /** A page of the invites that admit anyone, newest first. */
