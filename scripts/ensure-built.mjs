@@ -20,7 +20,10 @@ const GENERATOR = 'apps/guardian/scripts/generate.mjs';
 const BUNDLER = 'apps/guardian/scripts/bundle.mjs';
 const BUNDLES = ['apps/guardian/dist/bundle', 'apps/cli/dist/bundle'];
 const PORTABLE_BUNDLER = 'scripts/portable/bundle.mjs';
-const PORTABLE = ['libs/crypto/dist/portable/bundle.js', 'libs/client/dist/portable/wardkeep.js'];
+const PORTABLE = [
+  'libs/crypto/dist/portable/bundle.js',
+  ...['wardkeep', 'wording'].map((name) => `libs/client/dist/portable/${name}.js`),
+];
 const PROGRAMS = ['apps/guardian', 'apps/cli'];
 const LIBRARIES = ['libs/crypto', 'libs/protocol', 'libs/client'];
 const PRODUCT = [...PROGRAMS, 'apps/admin', 'apps/portal'];
@@ -72,7 +75,7 @@ export async function ensureGenerated() {
   writeStamp(GENERATED, wanted);
 }
 
-const SOURCE = /(\.ts|\/package\.json|\/tsconfig[^/]*\.json)$/;
+const SOURCE = /(\.ts|\/wording\/.*\.json|\/package\.json|\/tsconfig[^/]*\.json)$/;
 
 /** Sources of the packages and what decides how they compile. Their specs and fixtures run from source, and are never built. */
 function packageSources() {

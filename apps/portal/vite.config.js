@@ -9,7 +9,7 @@ const groups = [
   { name: 'optional-strength', test: /@zxcvbn-ts/ },
   { name: 'phone-numbers', test: /libphonenumber-js|phone-number\.js$/ },
   // The Spanish for the English texts of the initial chunk.
-  { name: 'start-es', test: /messages[\\/]((errors|forms|progress)\.)?es\.json$/ },
+  { name: 'start-es', test: /messages[\\/]((advice|alerts|errors|forms|progress)\.)?es\.json$/ },
   // Only heirs read these.
   { name: 'heirs-en', test: /(heirs|estate)\.en\.json$/ },
   { name: 'heirs-es', test: /(heirs|estate)\.es\.json$/ },

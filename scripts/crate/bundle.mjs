@@ -11,7 +11,7 @@ const [target, mode] = process.argv.slice(2);
 
 async function bundleHere() {
   await ensureBuilt({ target: 'portable' });
-  for (const name of ['wardkeep.js', 'LICENSES.txt'])
+  for (const name of ['wardkeep.js', 'wording.js', 'LICENSES.txt'])
     copyFileSync(join(ROOT, 'libs/client/dist/portable', name), join(target, name));
 }
 

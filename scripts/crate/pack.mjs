@@ -22,7 +22,7 @@ export async function packCrate(stage) {
   const folder = join(stage, 'crate');
   cpSync(CRATE, folder, { recursive: true, filter: (path) => path !== join(CRATE, 'target') });
   copyFileSync(join(ROOT, 'LICENSE'), join(folder, 'LICENSE'));
-  for (const name of ['wardkeep.js', 'LICENSES.txt'])
+  for (const name of ['wardkeep.js', 'wording.js', 'LICENSES.txt'])
     cpSync(join(ROOT, 'libs/client/dist/portable', name), join(folder, 'portable', name));
   const options = ['--quiet', '--offline', '--no-verify', '--allow-dirty', '--exclude-lockfile', '--target-dir=target'];
   await step('packing the crate', () => run('cargo', ['package', ...options], { cwd: folder, stdio: ERRORS_ONLY }));

@@ -2,10 +2,10 @@ import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'esbuild';
 import { ROOT } from '../processes.mjs';
-import { CLIENT_OPTIONS, COMMON, CRYPTO_OPTIONS, SCRIPT_OPTIONS } from './options.mjs';
+import { CLIENT_OPTIONS, COMMON, CRYPTO_OPTIONS, SCRIPT_OPTIONS, WORDING_OPTIONS } from './options.mjs';
 import { unicodeProperties } from './unicode-properties.mjs';
 
-/* Makes the portable build: a module in each of the crypto and client packages, and one script that has both. */
+/* Makes the portable build: a module in each of the crypto and client packages, one script that has both, and one with the wording. */
 
 /** Accumulates, because the client's script includes the crypto package. */
 const included = new Set();
@@ -47,16 +47,21 @@ async function bundle(name, options, make = build) {
   writeFileSync(join(ROOT, folder, 'LICENSES.txt'), [...included].map(licenceOf).join(''));
 }
 
+async function writeScript(name, entry, options) {
+  const entryPoints = [`libs/client/dist/${entry}`];
+  // Errors take their names from their classes.
+  const minify = { minifySyntax: true, minifyWhitespace: true };
+  const [script] = (await build({ ...options, entryPoints, ...minify, write: false })).outputFiles;
+  // Esbuild leaves regular expressions as they are, and a host that misread their encoding would normalise differently.
+  const ascii = script.text.replace(
+    /[\u0080-\uffff]/g,
+    (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
+  writeFileSync(join(ROOT, 'libs/client/dist/portable', name), ascii);
+}
+
 const define = { ...CRYPTO_OPTIONS.define, UNICODE_PROPERTIES: JSON.stringify(unicodeProperties()) };
 await bundle('crypto', { ...CRYPTO_OPTIONS, define });
 await bundle('client', CLIENT_OPTIONS, buildThroughChunks);
-const entryPoints = ['libs/client/dist/portable/bundle.js'];
-// Errors take their names from their classes.
-const minify = { minifySyntax: true, minifyWhitespace: true };
-const [script] = (await build({ ...SCRIPT_OPTIONS, entryPoints, ...minify, write: false })).outputFiles;
-// Esbuild leaves regular expressions as they are, and a host that misread their encoding would normalise differently.
-const ascii = script.text.replace(
-  /[\u0080-\uffff]/g,
-  (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`,
-);
-writeFileSync(join(ROOT, 'libs/client/dist/portable/wardkeep.js'), ascii);
+await writeScript('wardkeep.js', 'portable/bundle.js', SCRIPT_OPTIONS);
+await writeScript('wording.js', 'wording/index.js', WORDING_OPTIONS);

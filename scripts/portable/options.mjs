@@ -93,3 +93,10 @@ export const SCRIPT_OPTIONS = {
   // Hosts may evaluate the file in a scope of its own.
   footer: { js: 'globalThis.Wardkeep = Wardkeep;' },
 };
+
+/** @type {import('esbuild').BuildOptions} */
+export const WORDING_OPTIONS = {
+  ...SCRIPT_OPTIONS,
+  globalName: 'WardkeepWording',
+  footer: { js: 'globalThis.WardkeepWording = WardkeepWording;' },
+};

@@ -34,6 +34,7 @@ describe('everyday words', () => {
   it.each([
     'apps/admin/src/messages',
     'apps/portal/src/messages',
+    'libs/client/src/wording/messages',
     'libs/ui/src/messages',
     'libs/operator/src/monitoring',
     'apps/guardian/src/modules/notifications/mail/messages',

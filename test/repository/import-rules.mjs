@@ -88,6 +88,7 @@ export const CLIENT_FOLDERS = Object.freeze([
   'items',
   'transfer',
   'wallet',
+  'wording',
   'emergency',
   'browser',
   'node',

@@ -21,6 +21,6 @@ it('lets the client name every reason for which a node says “not now”', () =
 });
 
 it('gives the portal a message for each of them', () => {
-  const { errors } = JSON.parse(read('apps/portal/src/messages/errors.en.json')) as { errors: object };
+  const { errors } = JSON.parse(read('libs/client/src/wording/messages/errors.en.json')) as { errors: object };
   expect([...PASSING_CODES].filter((code) => !(code in errors))).toEqual([]);
 });

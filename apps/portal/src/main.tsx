@@ -1,6 +1,6 @@
 import '@wardkeep/protocol/internal/polyfills';
 import '@wardkeep/client/browser/no-eval';
-import { AppProviders, createQueries, startMessages } from '@wardkeep/ui';
+import { AppProviders, createQueries, mergeMessages, startMessages } from '@wardkeep/ui';
 import { createRoot } from 'react-dom/client';
 import { HashRouter } from 'react-router';
 // Reads the invite before the next module takes it from the address bar.
@@ -18,7 +18,16 @@ async function start(root: HTMLElement): Promise<void> {
     en,
     es,
     parts: {
-      heirs: { en: () => import('./messages/heirs.en.json'), es: () => import('./messages/heirs.es.json') },
+      heirs: {
+        en: mergeMessages({
+          own: () => import('./messages/heirs.en.json'),
+          errors: () => import('@wardkeep/client/internal/messages/heirs.en.json'),
+        }),
+        es: mergeMessages({
+          own: () => import('./messages/heirs.es.json'),
+          errors: () => import('@wardkeep/client/internal/messages/heirs.es.json'),
+        }),
+      },
       later,
     },
   });

@@ -5,6 +5,10 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const FOLDER = join(fileURLToPath(import.meta.url), '..');
+const CLIENT_MESSAGES = join(FOLDER, '../../../libs/client/src/wording/messages');
+const BORROWED = readdirSync(CLIENT_MESSAGES)
+  .filter((name) => !name.startsWith('wallet.'))
+  .map((name) => join(CLIENT_MESSAGES, name));
 const PROBLEMS = [
   'backups/storage/backup-problems.ts',
   'claims/claim-problems.ts',
@@ -28,8 +32,8 @@ function declaredCodes(): string[] {
   return [...client, ...guardian];
 }
 
-const errorsIn = (name: string): object =>
-  (JSON.parse(readFileSync(join(FOLDER, 'messages', name), 'utf8')) as { errors: object }).errors;
+const errorsIn = (name: string, folder = join(FOLDER, 'messages')): object =>
+  (JSON.parse(readFileSync(join(folder, name), 'utf8')) as { errors: object }).errors;
 
 /** Codes that emergency recovery and share-file parsing raise. Errors in typed text use the general messages. */
 function emergencyCodes(): string[] {
@@ -49,27 +53,30 @@ function emergencyCodes(): string[] {
 
 describe('messages', () => {
   it('exist in every language, with no missing or unused key', () => {
-    const { unused, ...faults } = findMessageFaults(FOLDER);
+    const { unused, ...faults } = findMessageFaults(FOLDER, BORROWED);
     expect(faults).toEqual({ different: [], missing: [], uncapped: [] });
     // Errors are asked for by the code that comes with them.
     expect(unused.filter((key) => !key.startsWith('errors.'))).toEqual([]);
   });
 
   it('never say “your key”, which an owner would take for the key of her wallet', () => {
-    const files = readdirSync(join(FOLDER, 'messages')).filter((name) => name.endsWith('en.json'));
-    const texts = files.map((name) => readFileSync(join(FOLDER, 'messages', name), 'utf8')).join();
+    const files = [join(FOLDER, 'messages'), CLIENT_MESSAGES].flatMap((folder) =>
+      readdirSync(folder).map((name) => join(folder, name)),
+    );
+    const texts = files.flatMap((path) => (path.endsWith('en.json') ? readFileSync(path, 'utf8') : [])).join();
     expect(texts).toContain('your Wardkeep key');
     expect(texts.match(/.*\b(your|my) keys?\b(?! file).*/gi)).toBeNull();
   });
 
   it('cover every error code that an owner or a claimant can encounter', () => {
-    const errors = Object.assign(
-      {},
-      ...['errors.en.json', 'heirs.en.json', 'emergency.en.json'].map(errorsIn),
-    ) as object;
+    const parts = [
+      ...['errors.en.json', 'heirs.en.json'].map((name) => errorsIn(name, CLIENT_MESSAGES)),
+      ...['advice.en.json', 'heirs.en.json', 'emergency.en.json'].map((name) => errorsIn(name)),
+    ] as Record<string, object>[];
+    const isWhole = (code: string) => ['title', 'next'].every((key) => parts.some((part) => key in (part[code] ?? {})));
     const met = declaredCodes().filter((code) => !NOT_SHOWN_IN_PORTAL.test(code));
     expect(met.length).toBeGreaterThan(50);
-    expect(met.filter((code) => !Object.hasOwn(errors, code))).toEqual([]);
+    expect(met.filter((code) => !isWhole(code))).toEqual([]);
   });
 
   it('cover every error code of emergency recovery in its own catalogue', () => {

@@ -33,7 +33,14 @@ export { AS_TYPED } from './text/as-typed.js';
 export { BirthDateInput } from './text/birth-date-input.js';
 export { DateInput } from './text/date-input.js';
 export { useFormat } from './text/format.js';
-export { type Language, LANGUAGES, mergeMessages, type MessageFile, startMessages } from './text/language.js';
+export {
+  type Language,
+  LANGUAGES,
+  mergeMessages,
+  mergeTexts,
+  type MessageFile,
+  startMessages,
+} from './text/language.js';
 export { LanguageSwitch } from './text/language-switch.js';
 export { Verbatim } from './text/verbatim.js';
 export { ColorSchemeSwitch } from './theme/color-scheme-switch.js';

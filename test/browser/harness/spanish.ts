@@ -9,8 +9,10 @@ type Tree = { readonly [key: string]: string | Tree };
 const SHORTEST = 5;
 
 function messages(folder: string, language: string): Map<string, string> {
-  const place = join(ROOT, folder, 'src/messages');
-  const files = readdirSync(place).filter((name) => `.${name}`.endsWith(`.${language}.json`));
+  const place = join(ROOT, folder, 'messages');
+  const files = readdirSync(place).filter(
+    (name) => `.${name}`.endsWith(`.${language}.json`) && !name.startsWith('wallet.'),
+  );
   const flatten = (tree: Tree, prefix = ''): [string, string][] =>
     Object.entries(tree).flatMap(([key, value]): [string, string][] =>
       typeof value === 'string' ? [[`${prefix}${key}`, value]] : flatten(value, `${prefix}${key}.`),
@@ -20,7 +22,7 @@ function messages(folder: string, language: string): Map<string, string> {
 
 /** Pieces of English messages, without what is put into them, that Spanish ones do not have. */
 const englishOf = (app: string): readonly string[] =>
-  [app, 'libs/ui'].flatMap((folder) => {
+  [`${app}/src`, 'libs/ui/src', ...(app === 'apps/portal' ? ['libs/client/src/wording'] : [])].flatMap((folder) => {
     const [english, spanish] = [messages(folder, 'en'), messages(folder, 'es')];
     return [...english].flatMap(([key, text]) =>
       text

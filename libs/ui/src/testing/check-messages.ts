@@ -1,6 +1,6 @@
 /** Checks that a package's translations agree with each other and with its sources. */
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 
 type Tree = { readonly [key: string]: string | Tree };
 
@@ -16,8 +16,8 @@ interface MessageFaults {
 }
 
 /** A language's message files: `en.json`, and parts such as `heirs.en.json`. */
-const filesOf = (names: readonly string[], language: string): readonly string[] =>
-  names.filter((name) => name === `${language}.json` || name.endsWith(`.${language}.json`));
+const filesOf = (paths: readonly string[], language: string): readonly string[] =>
+  paths.filter((path) => `.${basename(path)}`.endsWith(`.${language}.json`));
 
 function flatten(tree: Tree, prefix = ''): Map<string, string> {
   return new Map(
@@ -48,12 +48,14 @@ function sources(folder: string): string {
  * A key counts as used if a source quotes it, or has a template literal that starts with its prefix.
  *
  * @param folder - the package's `src`, which contains `messages/`
+ * @param borrowed - the paths of the files that it loads from another package
  */
-export function findMessageFaults(folder: string): MessageFaults {
+export function findMessageFaults(folder: string, borrowed: readonly string[] = []): MessageFaults {
+  const own = readdirSync(join(folder, 'messages')).map((name) => join(folder, 'messages', name));
   const read = (language: string): Map<string, string> =>
     new Map(
-      filesOf(readdirSync(join(folder, 'messages')), language).flatMap((name) => [
-        ...flatten(JSON.parse(readFileSync(join(folder, 'messages', name), 'utf8')) as Tree),
+      filesOf([...own, ...borrowed], language).flatMap((path) => [
+        ...flatten(JSON.parse(readFileSync(path, 'utf8')) as Tree),
       ]),
     );
   const [en, es] = [read('en'), read('es')];

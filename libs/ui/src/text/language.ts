@@ -21,12 +21,20 @@ type Messages = {
   readonly parts?: Readonly<Record<string, Readonly<Record<Language, FetchMessages>>>>;
 } & Readonly<Record<Exclude<Language, 'en'>, FetchMessages>>;
 
+/** Joins two files of texts, which may both have parts of one group. */
+export function mergeTexts(one: object, other: object): object {
+  const merged: Record<string, unknown> = { ...one };
+  for (const [key, value] of Object.entries(other) as [string, string | object][])
+    merged[key] = typeof value === 'string' ? value : mergeTexts(merged[key] ?? {}, value);
+  return merged;
+}
+
 /** Joins the files of an `import.meta.glob` into one loader. */
 export const mergeMessages =
   (files: Readonly<Record<string, FetchMessages>>): FetchMessages =>
   async () => {
     const loaded = await Promise.all(Object.values(files).map((fetch) => fetch()));
-    return { default: Object.fromEntries(loaded.flatMap((file) => Object.entries(file.default))) };
+    return { default: loaded.map((file) => file.default).reduce(mergeTexts, {}) };
   };
 
 /** Switches the language once its texts have arrived, and only then stores it: the next start would wait for them. */
