@@ -16,6 +16,7 @@ const NODE_ONLY = [
   'libs/crypto/src/sha2/node.ts',
   'libs/crypto/src/age-passphrase/node.ts',
   'libs/client/src/node/**/*.ts',
+  'libs/operator/src/node/**/*.ts',
   '**/*.spec.ts',
   '**/*.fixture.ts',
 ];

@@ -19,10 +19,10 @@ const NOT_SHIPPED = /\.(env|wkshare|age|key|pem|s9pk)(\.|$)|^deploy\/startos\/ja
 
 /** The archive works on any platform: it depends on the packages that the bundles leave out, in the versions that were tested. */
 function stageArchive(staged) {
-  const { name, version, description, license, type, engines, bin, dependencies, files } = readJson('package.json');
+  const { name, version, description, license, type, engines, bin, exports, dependencies, files } = readJson('package.json');
   const { packages } = readJson('package-lock.json');
   const manifest = {
-    ...{ name, version, description, license, type, engines, bin },
+    ...{ name, version, description, license, type, engines, bin, exports },
     ...pinnedClosure(packages, Object.keys(dependencies)),
   };
   const installed = reachable(packages, Object.keys(dependencies)).map(({ path }) => path);

@@ -1,6 +1,6 @@
 import { mustSucceed } from '../e2e/support/wardkeep.js';
 import type { DemoFamily, Relative } from './demo-family.js';
-import { until, type DevFederation } from './dev-federation.js';
+import { until, type DevFederation } from '@wardkeep/cli/dist/trial/dev-federation.js';
 
 /** A quorum of the three guardians. */
 const DECIDING = [1, 2] as const;

@@ -8,7 +8,7 @@ import { ecashIn, sendCommand, type Mint, type StockWallet } from '../fedimint/s
 import { claimAsHeir, decideOn } from './demo-claims.js';
 import { makeFamily, PEOPLE, type DemoFamily } from './demo-family.js';
 import { foundThreeNodeFederation } from './demo-steps.js';
-import { until, type DevFederation } from './dev-federation.js';
+import { until, type DevFederation } from '@wardkeep/cli/dist/trial/dev-federation.js';
 import type { Scratch } from './scratch-folder.js';
 import type { Story } from './story.js';
 

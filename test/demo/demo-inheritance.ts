@@ -8,7 +8,7 @@ import { findSecrets, readFolder } from '../faults/secret-scan.js';
 import { foundThreeNodeFederation, inviteFrom } from './demo-steps.js';
 import { claimAsHeir, decideOn } from './demo-claims.js';
 import { makeFamily, type DemoFamily } from './demo-family.js';
-import type { DevFederation } from './dev-federation.js';
+import type { DevFederation } from '@wardkeep/cli/dist/trial/dev-federation.js';
 import type { Scratch } from './scratch-folder.js';
 import type { Story } from './story.js';
 

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { claimAndRecover, enrolOnPhone, restartAndRenew } from './demo-steps.js';
 import { makePerson } from './demo-person.js';
 import { checkTheftResistance } from './demo-theft.js';
-import { DevFederation } from './dev-federation.js';
+import { DevFederation } from '@wardkeep/cli/dist/trial/dev-federation.js';
 import type { Scratch } from './scratch-folder.js';
 import type { Story } from './story.js';
 

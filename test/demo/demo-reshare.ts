@@ -5,8 +5,8 @@ import { findFreePort } from '@wardkeep/testing/free-ports';
 import { mustSucceed, wardkeep } from '../e2e/support/wardkeep.js';
 import { inviteFrom, enrolSeed } from './demo-steps.js';
 import { makePerson, type DemoPerson } from './demo-person.js';
-import { DevFederation, until } from './dev-federation.js';
-import { DevNode } from './dev-node.js';
+import { DevFederation, until } from '@wardkeep/cli/dist/trial/dev-federation.js';
+import { DevNode } from '@wardkeep/cli/dist/trial/dev-node.js';
 import type { Scratch } from './scratch-folder.js';
 import type { Story } from './story.js';
 

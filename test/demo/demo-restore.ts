@@ -4,8 +4,8 @@ import { findFreePort } from '@wardkeep/testing/free-ports';
 import { mustSucceed } from '../e2e/support/wardkeep.js';
 import { foundThreeNodeFederation, inviteFrom, enrolSeed } from './demo-steps.js';
 import { makePerson } from './demo-person.js';
-import { until } from './dev-federation.js';
-import { DevNode } from './dev-node.js';
+import { until } from '@wardkeep/cli/dist/trial/dev-federation.js';
+import { DevNode } from '@wardkeep/cli/dist/trial/dev-node.js';
 import type { Scratch } from './scratch-folder.js';
 import type { Story } from './story.js';
 

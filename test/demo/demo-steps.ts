@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { mustSucceed, wardkeep, type CommandResult } from '../e2e/support/wardkeep.js';
 import type { DemoPerson } from './demo-person.js';
-import { DevFederation } from './dev-federation.js';
+import { DevFederation } from '@wardkeep/cli/dist/trial/dev-federation.js';
 import type { Scratch } from './scratch-folder.js';
 import type { Story } from './story.js';
 

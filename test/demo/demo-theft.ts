@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { stealFiles, tryToOpen } from '../faults/thief.js';
 import type { DemoPerson } from './demo-person.js';
-import type { DevFederation } from './dev-federation.js';
+import type { DevFederation } from '@wardkeep/cli/dist/trial/dev-federation.js';
 import type { Story } from './story.js';
 
 /** The largest number of stolen nodes that must reveal nothing: t − 1. */

@@ -1,6 +1,6 @@
 import { loginResponse } from '@wardkeep/operator';
 import { randomBytes } from 'node:crypto';
-import type { DevNode } from './dev-node.js';
+import type { DevNode } from '@wardkeep/cli/dist/trial/dev-node.js';
 
 /** Gives a node an administrator who gets its mail. Returns the password. */
 export async function addOperator(node: DevNode, name: string): Promise<string> {

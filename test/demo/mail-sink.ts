@@ -1,7 +1,7 @@
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import { buffer } from 'node:stream/consumers';
 import { SMTPServer } from 'smtp-server';
-import type { DevNode } from './dev-node.js';
+import type { DevNode } from '@wardkeep/cli/dist/trial/dev-node.js';
 import { formatMail, readMail } from './printed-mail.js';
 
 /** Every guardian warns an owner, so copies that arrive within this time get one line each. */

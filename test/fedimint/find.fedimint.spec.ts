@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { deriveFederationSecret } from '@wardkeep/cli/dist/fedimint/derivation.js';
 import { encodeFedimintWallet, mergeFedimintInvites } from '@wardkeep/protocol/internal';
-import { until } from '../demo/dev-federation.js';
+import { until } from '@wardkeep/cli/dist/trial/dev-federation.js';
 import { codeBlocksOf } from '../e2e/packaging/documented-commands.js';
 import { WARDKEEP } from '../e2e/support/wardkeep.js';
 import { exampleWallet } from './example-wallet.js';

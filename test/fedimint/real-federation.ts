@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { FEDIMINT_CACHE } from '#scripts/fedimint.mjs';
-import { until } from '../demo/dev-federation.js';
+import { until } from '@wardkeep/cli/dist/trial/dev-federation.js';
 import { Chain } from './chain.js';
 import { runProgram, startProgram } from './programs.js';
 import { MINTS, StockWallet, type Mint } from './stock-wallet.js';

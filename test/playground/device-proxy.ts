@@ -7,7 +7,7 @@ import { request as send, type IncomingMessage } from 'node:http';
 import { json, text } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
 import { reply, type Handler } from './loopback-server.js';
-import type { ShiftedClock } from './shifted-clock.js';
+import type { ShiftedClock } from '@wardkeep/cli/dist/trial/shifted-clock.js';
 import type { DeviceSetup, OwnerReport } from './views.js';
 
 interface Device {

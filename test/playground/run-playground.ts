@@ -1,9 +1,9 @@
 /** Four nodes with sample people, behind one link (docs/adr/development.md). */
 import { join } from 'node:path';
-import { DevFederation } from '../demo/dev-federation.js';
+import { DevFederation } from '@wardkeep/cli/dist/trial/dev-federation.js';
 import { makeScratch } from '../demo/scratch-folder.js';
 import { servePlayground, type PageServers } from './serve-playground.js';
-import { ShiftedClock } from './shifted-clock.js';
+import { ShiftedClock } from '@wardkeep/cli/dist/trial/shifted-clock.js';
 import { Stage } from './stage.js';
 
 const PLAN = { guardians: 4, recoverThreshold: 3, approvalThreshold: 3, delaySeconds: 7 * 86_400 };

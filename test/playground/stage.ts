@@ -1,11 +1,11 @@
 /** Everything that a visitor can change: the nodes, their clock, the mail and the story. */
 import type { CaseSummary } from '@wardkeep/operator';
 import { rm } from 'node:fs/promises';
-import type { DevFederation } from '../demo/dev-federation.js';
-import { DevNode } from '../demo/dev-node.js';
+import type { DevFederation } from '@wardkeep/cli/dist/trial/dev-federation.js';
+import { DevNode } from '@wardkeep/cli/dist/trial/dev-node.js';
 import { MailSink } from '../demo/mail-sink.js';
 import { claimStepsDone } from './claim-steps.js';
-import type { ShiftedClock } from './shifted-clock.js';
+import type { ShiftedClock } from '@wardkeep/cli/dist/trial/shifted-clock.js';
 import { Story } from './story.js';
 import type { Mail, PlaygroundView } from './views.js';
 

@@ -2,7 +2,7 @@
 import { clientContext, deviceOverview, memoryStore } from '@wardkeep/client/internal';
 import { encodeInvite, encodePaperCode, parseInvite } from '@wardkeep/protocol/internal';
 import { randomUUID } from 'node:crypto';
-import type { DevNode } from '../demo/dev-node.js';
+import type { DevNode } from '@wardkeep/cli/dist/trial/dev-node.js';
 import { addOperator } from '../demo/dev-operator.js';
 import { enrolDeceased, enrolOwner } from './enrol-people.js';
 import { DECEASED, HEIR, OPERATOR, OWNER, SEEDS } from './sample-people.js';

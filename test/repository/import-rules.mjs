@@ -8,7 +8,7 @@ export const PACKAGES = Object.freeze({
   'libs/crypto': { may: [], tests: [] },
   'libs/protocol': { may: ['crypto'], tests: [] },
   'libs/operator': { may: ['protocol', 'crypto'], tests: [] },
-  'libs/testing': { may: ['protocol', 'crypto'], tests: [] },
+  'libs/testing': { may: ['operator', 'protocol', 'crypto'], tests: [] },
   'libs/client': { may: ['protocol', 'crypto'], tests: ['testing'] },
   'apps/guardian': { may: ['operator', 'protocol', 'crypto'], tests: ['testing'] },
   'apps/cli': { may: ['client', 'operator', 'protocol', 'crypto'], tests: ['testing'] },

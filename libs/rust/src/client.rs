@@ -1,10 +1,11 @@
 //! The app's handle to the engine. Its typed calls are in `api`.
 
+use crate::clock::ms_of;
 use crate::engine::{self, Call, Event, Host, SharedStore};
-use crate::{Error, ErrorCode, Http, RustlsHttp, Store};
+use crate::{Clock, Error, ErrorCode, Http, RustlsHttp, Store};
 use serde::{Serialize, de::DeserializeOwned};
 use std::sync::{Arc, mpsc};
-use std::time::UNIX_EPOCH;
+use std::time::SystemTime;
 use tokio::runtime::Handle;
 use tokio::sync::{oneshot, watch};
 
@@ -62,17 +63,35 @@ impl Client {
     ///
     /// As [`Client::open`], except for TLS.
     pub async fn open_with_http(store: impl Store, http: impl Http) -> Result<Self, Error> {
-        Self::open_with_script(store, http, None).await
+        Self::open_with_clock(store, http, SystemTime::now).await
+    }
+
+    /// As [`Client::open_with_http`], with another source of the time, such as a trial federation's.
+    ///
+    /// # Errors
+    ///
+    /// As [`Client::open_with_http`].
+    pub async fn open_with_clock(store: impl Store, http: impl Http, clock: impl Clock) -> Result<Self, Error> {
+        Self::start(store, Arc::new(http), Arc::new(clock), None).await
     }
 
     /// For this project's tests, which run `script` in place of the portable client.
     #[doc(hidden)]
     pub async fn open_with_script(store: impl Store, http: impl Http, script: Option<String>) -> Result<Self, Error> {
+        Self::start(store, Arc::new(http), Arc::new(SystemTime::now), script).await
+    }
+
+    async fn start(
+        store: impl Store,
+        http: Arc<dyn Http>,
+        clock: Arc<dyn Clock>,
+        script: Option<String>,
+    ) -> Result<Self, Error> {
         let (events, inbox) = mpsc::channel();
         let (store_held, held) = watch::channel(());
         let (ready, loaded) = oneshot::channel();
         let store = Arc::new(SharedStore { store: Box::new(store), _held: held });
-        let host = Host { runtime: current_runtime()?, store, http: Arc::new(http), events: events.clone() };
+        let host = Host { runtime: current_runtime()?, store, http, clock, events: events.clone() };
         let client = Self(Arc::new(Connection { events, store_held }));
         engine::start(host, inbox, script, ready)?;
         if let Err(error) = loaded.await.unwrap_or_else(|_| Err(stopped())) {
@@ -129,9 +148,8 @@ impl Client {
     }
 }
 
-/// Milliseconds since 1970, or 0 if the clock is set before that.
 pub(crate) fn now_ms() -> u128 {
-    UNIX_EPOCH.elapsed().unwrap_or_default().as_millis()
+    ms_of(SystemTime::now())
 }
 
 fn stopped() -> Error {

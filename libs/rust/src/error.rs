@@ -19,6 +19,8 @@ pub struct Error {
     pub message: String,
     /// Set with [`ErrorCode::WrongMemorable`].
     pub guesses_left: Option<u64>,
+    /// How long the guardians ask her to wait, if they say.
+    pub retry_after_ms: Option<u64>,
     /// Whether the call has sent a signed act that may still take effect. Never say then that nothing has changed.
     #[serde(default)]
     pub is_pending: bool,
@@ -28,7 +30,8 @@ pub struct Error {
 
 impl Error {
     pub(crate) fn new(code: ErrorCode, message: impl Into<String>) -> Self {
-        Self { code, message: message.into(), guesses_left: None, is_pending: false, causes: Vec::new() }
+        let message = message.into();
+        Self { code, message, guesses_left: None, retry_after_ms: None, is_pending: false, causes: Vec::new() }
     }
 
     /// Gives `code` to an error that has none.

@@ -7,6 +7,7 @@
 #[rustfmt::skip]
 mod api;
 mod client;
+mod clock;
 mod constructors;
 mod engine;
 mod error;
@@ -14,12 +15,15 @@ mod http;
 mod inputs;
 mod secret;
 mod store;
+mod wording;
 
 pub use api::*;
 pub use async_trait::async_trait;
 pub use client::Client;
+pub use clock::Clock;
 pub use error::{BoxError, Error};
 pub use http::{Http, HttpRequest, HttpResponse, RustlsHttp};
 pub use inputs::{Invite, MinReceipts};
 pub use secret::{Secret, SecretBytes};
 pub use store::{FileStore, Store};
+pub use wording::{Wording, WordingOptions, describe_error, describe_notice};

@@ -1,8 +1,8 @@
 /** Runs the nodes from the compiler's output, whose source maps lead to the TypeScript. */
 import { join } from 'node:path';
 import { ROOT } from '#scripts/processes.mjs';
-import type { DevFederation } from '../../demo/dev-federation.js';
-import type { DevNode } from '../../demo/dev-node.js';
+import type { DevFederation } from '@wardkeep/cli/dist/trial/dev-federation.js';
+import type { DevNode } from '@wardkeep/cli/dist/trial/dev-node.js';
 import { say } from '../run-playground.js';
 
 /** Not Node's default port, which `test:debug` uses. */

@@ -15,6 +15,7 @@ const describe = (error) => ({
   code: hasCode(error) ? error.code : 'CALL_FAILED',
   message: String(error?.message ?? error),
   guessesLeft: error?.guessesLeft,
+  retryAfterMs: error?.retryAfterMs && Math.ceil(error.retryAfterMs),
   isPending: error?.isPending,
   causes: causesOf(error),
 });
@@ -63,7 +64,8 @@ export function connect(native, primitives, finish) {
     http: (request) => ask('http', request),
     primitives,
   });
-  const context = clientContext({ store: { load: () => ask('load', {}), save: (text) => ask('save', { text }) } });
+  const plain = clientContext({ store: { load: () => ask('load', {}), save: (text) => ask('save', { text }) } });
+  const context = { ...plain, clock: { ...plain.clock, now: native.now } };
 
   async function run(name, withContext, json) {
     if (!Object.hasOwn(Wardkeep, name)) throw failure('INPUT_INVALID', `the client has no function ${name}`);

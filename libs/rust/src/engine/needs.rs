@@ -1,7 +1,8 @@
 //! What the script waits for: timers, which the engine's thread keeps, and tasks on the app's runtime.
 
 use super::{Event, bytes::Bytes, primitives};
-use crate::{BoxError, Error, ErrorCode, Http, HttpRequest, HttpResponse, Secret, Store};
+use crate::clock::ms_of;
+use crate::{BoxError, Clock, Error, ErrorCode, Http, HttpRequest, HttpResponse, Secret, Store};
 use rquickjs::{Ctx, IntoJs, Object, Value, prelude::Func};
 use std::sync::mpsc::{Receiver, Sender};
 use std::time::{Duration, Instant};
@@ -12,6 +13,7 @@ pub(crate) struct Host {
     pub runtime: Handle,
     pub store: Arc<SharedStore>,
     pub http: Arc<dyn Http>,
+    pub clock: Arc<dyn Clock>,
     pub events: Sender<Event>,
 }
 
@@ -115,6 +117,8 @@ impl Needs {
         }
         let needs = self.clone();
         native.set("cancel", Func::from(move |id: u64| drop(needs.pending.borrow_mut().remove(&id))))?;
+        let clock = self.host.clock.clone();
+        native.set("now", Func::from(move || ms_of(clock.now()) as f64))?;
         native.set("randomBytes", Func::from(primitives::random_bytes))?;
         Ok(native)
     }

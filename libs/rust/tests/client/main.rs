@@ -7,3 +7,4 @@ mod http;
 mod support;
 mod values;
 mod wallet;
+mod wording;

@@ -1,14 +1,14 @@
-import { NodeConsole } from '@wardkeep/cli/dist/node/node-console.js';
+import { NodeConsole } from '../node/node-console.js';
 import {
   runNodeProgram,
   startNodeProgram,
   type NodeLaunch,
   type StartedNode,
-} from '@wardkeep/cli/dist/node/guardian-program.js';
+} from '../node/guardian-program.js';
 import { existsSync, readFileSync } from 'node:fs';
 import { appendFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { ignoreCodes } from '../e2e/harness/wait.js';
+import { codeOf } from '../input/file-error.js';
 
 /** Options of a development node. */
 export interface DevNodePlan {
@@ -37,12 +37,16 @@ export class DevNode {
   static async make(plan: DevNodePlan): Promise<DevNode> {
     const file = join(plan.folder, 'node.json');
     if (existsSync(file)) return new DevNode({ ...plan, ...portsIn(file) });
-    const url = `http://127.0.0.1:${String(plan.publicPort)}`;
-    const ports = ['--public-port', String(plan.publicPort), '--admin-port', String(plan.adminPort)];
+    const node = new DevNode(plan);
     const contact = `call ${plan.name} (this is a development node)`;
-    const self = ['--dir', plan.folder, '--name', plan.name, '--contact', contact, '--url', url];
-    await runNodeProgram(['init', ...self, ...ports]);
-    return new DevNode(plan);
+    await runNodeProgram(['init', '--name', plan.name, '--contact', contact, ...node.placeOptions]);
+    return node;
+  }
+
+  /** The options of `init` and `restore` that give a node this folder and these addresses. */
+  get placeOptions(): string[] {
+    const { folder, publicPort, adminPort } = this.plan;
+    return ['--dir', folder, '--url', this.url, '--public-port', String(publicPort), '--admin-port', String(adminPort)];
   }
 
   get url(): string {
@@ -69,7 +73,7 @@ export class DevNode {
     const onLog = (line: string): void => {
       this.launch?.onLog(line);
       // The folder may be removed before the last lines arrive.
-      written = written.then(() => appendFile(log, `${line}\n`)).catch(ignoreCodes('ENOENT'));
+      written = written.then(() => appendFile(log, `${line}\n`)).catch(ignoring('ENOENT'));
     };
     const never = new AbortController();
     this.#running = await startNodeProgram(['--dir', this.plan.folder], onLog, never.signal, this.launch);
@@ -97,12 +101,17 @@ export class DevNode {
   }
 }
 
+/** Rethrows an error with any other code. */
+const ignoring = (code: string) => (error: unknown) => {
+  if (codeOf(error) !== code) throw error;
+};
+
 function sendSignal({ pid }: StartedNode, signal: NodeJS.Signals): void {
   try {
     process.kill(pid, signal);
   } catch (error) {
     // The process may have exited already.
-    ignoreCodes('ESRCH')(error);
+    ignoring('ESRCH')(error);
   }
 }
 

@@ -1,6 +1,6 @@
-import { OWN_PORTAL, readPortal } from '@wardkeep/cli/dist/portal/portal-folder.js';
-import { servePortal, type ServedPortal } from '@wardkeep/cli/dist/portal/serve-portal.js';
-import { findFreePort } from '@wardkeep/testing/free-ports';
+import { OWN_PORTAL, readPortal } from '../portal/portal-folder.js';
+import { servePortal, type ServedPortal } from '../portal/serve-portal.js';
+import { findFreePort } from '@wardkeep/operator/free-ports';
 import { existsSync } from 'node:fs';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';

@@ -1,6 +1,7 @@
-import { findFreePort } from '@wardkeep/testing/free-ports';
+import { findFreePort } from '@wardkeep/operator/free-ports';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { CliError } from '../command/cli-error.js';
 import { serveHome } from './dev-home.js';
 import { DevNode, type DevNodePlan } from './dev-node.js';
 
@@ -16,10 +17,11 @@ interface DevFederationPlan {
 const NAMES = ['Ada', 'Bruno', 'Chen', 'Dara', 'Elif', 'Farah', 'Goran', 'Hana', 'Ivo', 'Jun', 'Kofi', 'Lena'];
 /** Limits concurrent starts, because each one briefly uses most of a core. */
 const CONCURRENCY = 3;
-const POLL = 250;
+const POLL_MS = 100;
 
 /** Independent guardian nodes on this machine, each a process with its own folder, keys and database. */
 export class DevFederation {
+  readonly name = 'Development federation';
   #delaySeconds: number;
 
   private constructor(
@@ -63,9 +65,9 @@ export class DevFederation {
     await mapConcurrently(this.nodes, (node) => node.start());
   }
 
-  /** Stops every node. */
-  async stop(): Promise<void> {
-    await Promise.all(this.nodes.map((node) => node.stop()));
+  /** @param killAfterMs - as for one node */
+  async stop(killAfterMs?: number): Promise<void> {
+    await Promise.all(this.nodes.map((node) => node.stop(killAfterMs)));
   }
 
   /** Kills every process, synchronously. */
@@ -104,7 +106,7 @@ export class DevFederation {
     onStep(`collected the cards of ${cards.map(({ name }) => name).join(', ')}`);
     const { configId, fingerprint } = await this.first.console.send('propose', {
       body: {
-        name: 'Development federation',
+        name: this.name,
         cards: cards.map(({ card }) => card),
         recoverThreshold,
         approvalThreshold,
@@ -163,15 +165,15 @@ export class DevFederation {
  * Polls until `look` returns a value.
  *
  * @param look - returns null while the condition does not hold
- * @throws Error after the given minutes
+ * @throws CliError ANSWER_INVALID after the given minutes
  */
 export async function until<T>(what: string, look: () => Promise<T | null>, minutes = 1): Promise<T> {
   const end = Date.now() + minutes * 60_000;
   for (;;) {
     const found = await look();
     if (found !== null) return found;
-    if (Date.now() > end) throw new Error(`timed out after ${String(minutes)} min waiting for ${what}`);
-    await sleep(POLL);
+    if (Date.now() > end) throw new CliError('ANSWER_INVALID', `timed out after ${String(minutes)} min waiting for ${what}`);
+    await sleep(POLL_MS);
   }
 }
 
@@ -181,6 +183,8 @@ async function mapConcurrently<T, R>(items: readonly T[], work: (item: T) => Pro
   const workers = Array.from({ length: CONCURRENCY }, async () => {
     for (let next = queue.shift(); next !== undefined; next = queue.shift()) results[next[0]] = await work(next[1]);
   });
+  // After a failure, the caller cleans up, so no work may still be under way.
+  await Promise.allSettled(workers);
   await Promise.all(workers);
   return results;
 }
