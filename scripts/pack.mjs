@@ -19,7 +19,8 @@ const NOT_SHIPPED = /\.(env|wkshare|age|key|pem|s9pk)(\.|$)|^deploy\/startos\/ja
 
 /** The archive works on any platform: it depends on the packages that the bundles leave out, in the versions that were tested. */
 function stageArchive(staged) {
-  const { name, version, description, license, type, engines, bin, exports, dependencies, files } = readJson('package.json');
+  const { name, version, description, license, type, engines, bin, exports, dependencies, files } =
+    readJson('package.json');
   const { packages } = readJson('package-lock.json');
   const manifest = {
     ...{ name, version, description, license, type, engines, bin, exports },

@@ -134,4 +134,8 @@ export const COMMANDS: Readonly<Record<string, TopCommand>> = {
     summary: 'serve or verify a local copy of the web portal for owners and claimants',
     load: async () => (await import('./portal/portal.command.js')).addPortalCommands,
   },
+  trial: {
+    summary: "run a federation for a wallet's tests, and play its guardians",
+    load: async () => (await import('./trial/trial.command.js')).addTrialCommands,
+  },
 };

@@ -172,7 +172,8 @@ export async function until<T>(what: string, look: () => Promise<T | null>, minu
   for (;;) {
     const found = await look();
     if (found !== null) return found;
-    if (Date.now() > end) throw new CliError('ANSWER_INVALID', `timed out after ${String(minutes)} min waiting for ${what}`);
+    if (Date.now() > end)
+      throw new CliError('ANSWER_INVALID', `timed out after ${String(minutes)} min waiting for ${what}`);
     await sleep(POLL_MS);
   }
 }

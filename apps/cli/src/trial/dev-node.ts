@@ -1,10 +1,5 @@
 import { NodeConsole } from '../node/node-console.js';
-import {
-  runNodeProgram,
-  startNodeProgram,
-  type NodeLaunch,
-  type StartedNode,
-} from '../node/guardian-program.js';
+import { runNodeProgram, startNodeProgram, type NodeLaunch, type StartedNode } from '../node/guardian-program.js';
 import { existsSync, readFileSync } from 'node:fs';
 import { appendFile } from 'node:fs/promises';
 import { join } from 'node:path';

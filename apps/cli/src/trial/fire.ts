@@ -28,7 +28,10 @@ export async function restoreCopies(federation: DevFederation): Promise<void> {
   await federation.start();
   // No guardian is left to acknowledge the others, so enough of them declare that their former machines are destroyed.
   for (const { console, plan: own } of nodes.slice(0, plan.approvalThreshold)) {
-    await until(`${own.name} to ask the others`, async () => (await console.send('federation')).putBack?.generation ?? null);
+    await until(
+      `${own.name} to ask the others`,
+      async () => (await console.send('federation')).putBack?.generation ?? null,
+    );
     await console.send('claimInstance', { body: { formerDestroyed: true } });
   }
   await federation.untilReady(nodes);

@@ -21,7 +21,9 @@ async function makeFolder(dir: string | undefined): Promise<string> {
     return resolve(dir);
   } catch (cause) {
     if (codeOf(cause) === 'EEXIST')
-      throw new CliError('FILE_EXISTS', `${dir ?? ''} exists, and a trial erases its folder: name a new one`, { cause });
+      throw new CliError('FILE_EXISTS', `${dir ?? ''} exists, and a trial erases its folder: name a new one`, {
+        cause,
+      });
     throw toFileError(cause, `cannot create the trial's folder`) ?? cause;
   }
 }
@@ -36,7 +38,8 @@ export async function runTrial(
   signal: AbortSignal,
 ): Promise<void> {
   // On a guardian's own machine these would have the trial's nodes listen on its network, or write among its share files.
-  for (const name of Object.keys(process.env)) if (name.startsWith('WARDKEEP_')) Reflect.deleteProperty(process.env, name);
+  for (const name of Object.keys(process.env))
+    if (name.startsWith('WARDKEEP_')) Reflect.deleteProperty(process.env, name);
   const closing = new AbortController();
   // `startTrial` holds a channel to this process, which closes when its own process ends.
   process.once('disconnect', () => closing.abort());

@@ -31,7 +31,9 @@ const handlersOf = (trial: TrialFederation, close: () => Promise<void>): Readonl
   status: () => undefined,
   approve: taking(choice.default({}), (input) => trial.approve(input)),
   reject: taking(choice.default({}), (input) => trial.reject(input)),
-  match: taking(choice.extend({ contact: z.string().optional(), lostAt: time }).default({}), (input) => trial.match(input)),
+  match: taking(choice.extend({ contact: z.string().optional(), lostAt: time }).default({}), (input) =>
+    trial.match(input),
+  ),
   skip: taking(z.number().min(0).max(MAX_SKIP_MS), (ms) => trial.clock.skip(ms)),
   skipWait: () => trial.skipWait(),
   stopGuardian: taking(guardian, (number) => trial.guardian(number).stop()),

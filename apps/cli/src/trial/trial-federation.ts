@@ -6,7 +6,14 @@ import { until, type DevFederation } from './dev-federation.js';
 import type { DevNode } from './dev-node.js';
 import * as acts from './guardian-acts.js';
 import { ShiftedClock } from './shifted-clock.js';
-import type { ClaimChoice, MatchChoice, TheftChoice, TrialIdentity, TrialStatus, TrialWarning } from './unbundled/api.js';
+import type {
+  ClaimChoice,
+  MatchChoice,
+  TheftChoice,
+  TrialIdentity,
+  TrialStatus,
+  TrialWarning,
+} from './unbundled/api.js';
 
 const INVITE = { uses: 1000, expiresInSeconds: 365 * 86_400 };
 
@@ -64,7 +71,8 @@ export class TrialFederation {
       const found = await this.#approvedCase(node, claimId);
       await acts.matchHeirs(node, found);
       if (!found.backups.some(({ byName }) => byName?.mayMatch === true)) return;
-      const grounds = contact === undefined ? acts.memberGrounds(found) : [{ kind: 'contact', stated: contact } as const];
+      const grounds =
+        contact === undefined ? acts.memberGrounds(found) : [{ kind: 'contact', stated: contact } as const];
       const body = { grounds, lostAt: found.heirs === null ? lostAt : null };
       await node.console.send('matchBackup', { params: { claimId }, body });
     });
@@ -74,9 +82,14 @@ export class TrialFederation {
     await this.#act(choice, async (node, claimId) => {
       const found = await this.#approvedCase(node, claimId);
       if (found.backups.length === 0) throw new NodeError('NOTHING_TO_OVERRIDE', 'the claim has found no backup');
-      const byKey = new Map(found.backups.flatMap((each) => (each.toOverride ? [[each.toOverride.ownerKey, each]] : [])));
+      const byKey = new Map(
+        found.backups.flatMap((each) => (each.toOverride ? [[each.toOverride.ownerKey, each]] : [])),
+      );
       for (const { backupId } of byKey.values())
-        await node.console.send('override', { params: { claimId }, body: { backupId, ...acts.meetingOf(found), since } });
+        await node.console.send('override', {
+          params: { claimId },
+          body: { backupId, ...acts.meetingOf(found), since },
+        });
     });
   }
 
@@ -84,7 +97,8 @@ export class TrialFederation {
   async skipWait(): Promise<void> {
     await this.tellOwners();
     const end = await acts.findEndOfWaits(this.#actors(), this.clock.now());
-    if (end === null) throw new CliError('USAGE', 'no claim is waiting: approve one first, and match it if it needs that');
+    if (end === null)
+      throw new CliError('USAGE', 'no claim is waiting: approve one first, and match it if it needs that');
     await this.clock.skipTo(end + acts.MARGIN_MS);
   }
 

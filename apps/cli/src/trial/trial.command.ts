@@ -99,7 +99,10 @@ export function addTrialCommands(group: Command, session: Session): void {
 
   define('status', {
     summary: 'show the invite, the time, the guardians and the warnings that they have sent',
-    text: (status) => [...placesOf(status), ...status.warnings.map(({ from, to, text }) => `${from} to ${to}: ${text}`)],
+    text: (status) => [
+      ...placesOf(status),
+      ...status.warnings.map(({ from, to, text }) => `${from} to ${to}: ${text}`),
+    ],
   });
   define('approve', { summary: 'have guardians approve claims, and warn the owner', ...onClaims });
   define('reject', { summary: 'have guardians reject claims', ...onClaims });

@@ -105,3 +105,14 @@ async fn a_withdrawn_claim_is_forgotten() {
     assert!(withdrawn.guardians.iter().any(|each| each.outcome == OutcomeKind::Ok));
     assert_eq!(code_of(device.restore_wallet(&Default::default()).await), ErrorCode::NotClaimed);
 }
+
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs nodes"]
+async fn the_client_takes_its_time_from_the_clock() {
+    let tomorrow = || std::time::SystemTime::now() + std::time::Duration::from_hours(24);
+    let phone = Client::open_with_clock(MemoryStore::default(), Line::default(), tomorrow).await.unwrap();
+    phone.protect_wallet(&first_request().await).await.unwrap();
+    let found = notices(&phone).await;
+    let [notice @ WalletNotice::ClockWrong { .. }] = &found[..] else { panic!("{found:?}") };
+    assert!(describe_notice(notice, &WordingOptions::default()).unwrap().text.contains("ahead by about 24 hours"));
+}

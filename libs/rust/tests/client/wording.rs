@@ -1,8 +1,7 @@
-//! The wording, which runs without `Intl` here, and the clock that a trial needs.
+//! The wording, which runs without `Intl` here.
 
 use crate::support::*;
 use serde_json::json;
-use std::time::{Duration, UNIX_EPOCH};
 use wardkeep::*;
 
 /// Noon on 15 June 2031.
@@ -48,11 +47,3 @@ async fn an_error_has_its_wait_also_once_the_client_is_closed() {
     assert!(text.ends_with("dentro de 2 minutos."), "{text}");
 }
 
-#[tokio::test]
-async fn the_client_takes_its_time_from_the_clock() {
-    let born = IdentityInput::new("Okello", "Amina", "2031-01-01");
-    let request = RestoreWalletRequest::new("Harbour", "wk1", born);
-    let later = || UNIX_EPOCH + Duration::from_millis(NOW);
-    let client = Client::open_with_clock(MemoryStore::default(), Line::default(), later).await.unwrap();
-    println!("{:?}", client.restore_wallet(&request).await);
-}
