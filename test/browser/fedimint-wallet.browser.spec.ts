@@ -151,7 +151,7 @@ describe('when a wallet is created, backed up, lost and restored', () => {
     await paste(further.invite.toUpperCase());
     await expectText('Orchard: 0 sats');
     await submit('Update', { memorable: 'the boat we called Margot' });
-    await expectText('That is not your memorable information. Tries left: ');
+    await expectText(/The memorable information is wrong\..* Attempts left: /);
     await page.reload();
     await expectText('Your backup is out of date.');
     await submit('Update', { memorable: MEMORABLE });
@@ -176,7 +176,7 @@ describe('when a wallet is created, backed up, lost and restored', () => {
     await paste(filmed.invite);
     await claimInPage(identity);
     await submit('Restore', { memorable: 'the boat we called Margot' });
-    await expectText('That is not your memorable information');
+    await expectText('The memorable information is wrong');
     expect(joins.splice(0)).toEqual([{ isForced: false }]);
     expect(lastKey(filmed)).not.toEqual(keys[0]);
   });
@@ -205,7 +205,7 @@ describe('when a wallet is created, backed up, lost and restored', () => {
     expect(joins).toEqual([{ mnemonic, isForced: true }, { isForced: false }, { mnemonic, isForced: true }]);
     for (const mock of [filmed, further]) expect(asked(mock, HISTORY)).not.toEqual([]);
     expect([firstKey, lastKey(further)]).toEqual(keys);
-    await expectText('No email would warn you');
+    await expectText('No message can warn you');
     expect(await page.getByRole('list', { name: 'Notices' }).getByRole('listitem').count()).toBe(1);
   });
 
@@ -214,11 +214,11 @@ describe('when a wallet is created, backed up, lost and restored', () => {
     await untilReleasable(trial);
     await recover(trial.device, { memorable: MEMORABLE });
     await page.reload();
-    await expectText('Another device has restored this wallet.');
+    await expectText('Another device has taken over your backup.');
     await submit('New backup', { contact: 'anna@example.org' });
     await submit('Sentence', { memorable: MEMORABLE, again: MEMORABLE });
     await expectText('Your wallet is backed up.');
-    await expect(page.getByText('Another device has restored')).toBeDetached();
+    await expect(page.getByText('Another device has taken over')).toBeDetached();
   });
 
   it('logs no error and no call of the SDK, and asks no other host', () => {

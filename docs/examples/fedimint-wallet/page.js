@@ -1,19 +1,18 @@
 /** The page's plumbing and texts. */
+import * as wording from '@wardkeep/client/wording';
+
 export const part = (id) => document.getElementById(id);
 export const dateOf = (time) => new Date(time).toLocaleString();
 
-const BLOCKED =
-  'Your guardians have blocked this device, because it was reported stolen. If it never was, call them today, and pause any claim from its warning email. Otherwise use your new device.';
+/** The page is in English. A translated wallet passes its user's `language` to both calls. */
+const inOneLine = ({ title, text }) => `${title}. ${text}`;
 
 export function describeError(error) {
-  if (error.code === 'OWNER_KEY_OVERRIDDEN') return `Nothing was changed. ${BLOCKED}`;
-  if (error.code === 'CLAIM_OPEN') return 'Someone is claiming your backup. Stop the claim, or say that it is yours.';
   if (String(error).includes('another open Access Handle')) return 'This wallet is open in another tab.';
   // Fedimint's SDK rejects with strings.
   if (typeof error === 'string') return `Fedimint: ${error}`;
-  if (error.code === 'WRONG_MEMORABLE')
-    return `That is not your memorable information. Tries left: ${error.guessesLeft}.`;
-  return typeof error.code === 'string' ? `${error.message} (${error.code})` : error.message;
+  // This page's own errors have no code.
+  return typeof error.code === 'string' ? inOneLine(wording.describeError(error)) : error.message;
 }
 
 /** Runs `work` while the controls are disabled, and shows its result or error. */
@@ -61,44 +60,13 @@ export function describeBalance({ name = 'Federation', problem, error, msats, mu
   return `${name}: ${sats} sats so far. Once you see all your money, stop using the old device.`;
 }
 
-const NOTICES = {
-  'taken-over':
-    'Another device has restored this wallet. If it is yours, keep this one until you see your money there, and spend from only one. If not, move your money.',
-  overridden: BLOCKED,
-  released: 'Someone has opened your backup. Unless that was you, move your money.',
-  'sweep-unfinished':
-    'Someone else may know the words in your backup, so this app does not use them. Save the wallet file, and move its money to a new wallet with “wardkeep fedimint find”.',
-  'put-off': 'Your backup will be updated later. The earlier one still works.',
-  'veto-pending': 'Your guardians have not confirmed that you stopped a claim. Call them today.',
-  'act-pending': 'Your guardians have not confirmed your last request. It may still take effect.',
-  'may-be-opened': 'Someone may have opened your backup. Call your guardians now.',
-  'death-notice': 'Someone has reported your death.',
-  deleted: 'Another device has deleted your backup. Unless that was you, move your money.',
-  replaced: 'Another device has changed your backup.',
-  'choose-conditions': 'Someone may have changed the conditions of your backup. Which are yours?',
-  'no-spare': 'Your backup has no spare yet. Keep your own copy of your words.',
-  'heirs-blocked': 'Your heirs may be unable to open your backup until you update it.',
-  'change-unfinished': 'This backup lacks a change that you made to another one.',
-  'restore-unfinished': 'A restore is not finished.',
-  unprotected: 'This wallet has no backup. If no guardians are shown below, scan an invite that names some.',
-  outdated: 'Your backup is out of date.',
-  pending: 'Saving your backup was interrupted.',
-  unhealthy: 'Some guardians could not show that they hold your backup.',
-  'winding-down': 'Your guardians are closing down. You need a backup elsewhere.',
-  'clock-wrong': 'This device’s clock is wrong.',
-  unchecked: 'Your guardians could not be reached.',
-  forgotten: 'The guardians lost your last change to this backup. Please repeat it.',
-  'no-warning': 'No email would warn you of a claim, so open this wallet often.',
+/** How to act on a notice in this app, where that is not plain from its buttons. */
+const HINTS = {
+  'sweep-unfinished': 'Save the wallet file, and move its money with “wardkeep fedimint find”.',
+  unprotected: 'If no guardians are shown below, scan an invite that names some.',
 };
 
-export function describeNotice({ type, words, isRecoveryForgotten, opensUntil }) {
-  if (isRecoveryForgotten)
-    return 'Your guardians lost the record of your restore, so your old device controls the backup again. Call them today, and restore it again.';
-  if (type === 'claim') return `Someone is claiming your backup, with the words “${words.join(' ')}”.`;
-  if (opensUntil !== undefined) return `${NOTICES[type]} After ${dateOf(opensUntil)}, saving it takes a new claim.`;
-  // Later releases may add types.
-  return NOTICES[type] ?? `Ask a guardian about your backup (${type}).`;
-}
+export const describeNotice = (notice) => [inOneLine(wording.describeNotice(notice)), HINTS[notice.type]].join(' ');
 
 export const describeWarning = ({ name, guardians }) =>
   `The guardians of ${name} are ${guardians.map((each) => each.name).join(', ')}. They could take all the money in this wallet.`;

@@ -5,7 +5,7 @@ import * as client from '@wardkeep/client';
 import { describeNotice } from '@wardkeep/client/wording';
 import { SecretBytes, utf8 } from '@wardkeep/crypto';
 import { DEFAULT_INHERITANCE, EMPTY_PLAN, type FedimintWallet } from '@wardkeep/protocol';
-import { fedimintInvite } from '@wardkeep/testing';
+import { fedimintInvite } from '@wardkeep/testing/fedimint-invites';
 import { startTrial, type Trial } from 'wardkeep/trial';
 
 jest.setTimeout(180_000);

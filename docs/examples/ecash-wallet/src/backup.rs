@@ -27,9 +27,11 @@ impl Backup {
     pub async fn check(&mut self, wallet: &Wallet) -> Result<()> {
         let mut has_sweep = false;
         for notice in self.client.check_wallets(&[describe(wallet).await]).await? {
+            let wording = describe_notice(&notice, &WordingOptions::default())?;
             match notice {
                 WalletNotice::Unprotected { .. } => self.protect(wallet).await?,
                 WalletNotice::Outdated { is_locked_by_name: false, needs_phrase, .. } => {
+                    println!("{wording}");
                     let mut request = ProtectWalletRequest::update(describe(wallet).await, ask("Your sentence")?);
                     if needs_phrase {
                         request.phrase = Some(ask("Your phrase for heirs")?.into());
@@ -37,17 +39,19 @@ impl Backup {
                     self.client.protect_wallet(&request).await?;
                 }
                 WalletNotice::Claim { claim_id, backup_id, federation_id, .. } => {
+                    println!("{wording}");
                     self.offer_veto(&VetoInput::new(federation_id, backup_id, claim_id)).await?;
                 }
                 WalletNotice::DeathNotice { backup_id, federation_id, .. } => {
-                    if ask("Someone has reported your death. Type alive if you are the owner")? == "alive" {
+                    println!("{wording}");
+                    if ask("Type alive if you are the owner")? == "alive" {
                         self.client.check_in(&backup_id, Some(&federation_id)).await?;
                     }
                 }
                 WalletNotice::SweepUnfinished { .. } | WalletNotice::RestoreUnfinished { .. } if !wallet.was_used => {
                     has_sweep = true;
                 }
-                other => println!("Notice: {other:?}"),
+                _ => println!("{wording}"),
             }
         }
         // By now the new seed has its backup, so the money is never without one.
@@ -85,7 +89,7 @@ impl Backup {
     }
 
     async fn offer_veto(&self, claim: &VetoInput) -> Result<()> {
-        if ask("Someone claims your backup. Type veto to stop them")? != "veto" {
+        if ask("Type veto to stop the claim")? != "veto" {
             return Ok(());
         }
         if self.client.veto(claim).await?.iter().any(|outcome| outcome.is_void) {
@@ -209,6 +213,14 @@ impl Backup {
             ),
         };
         Ok(self.identity.insert(identity).clone())
+    }
+}
+
+/// Puts what she should read above an error of Wardkeep's. Its code and message follow as the cause.
+pub fn explained(error: anyhow::Error) -> anyhow::Error {
+    match error.downcast_ref().map(|own| describe_error(own, &WordingOptions::default())) {
+        Some(Ok(wording)) => error.context(wording),
+        _ => error,
     }
 }
 

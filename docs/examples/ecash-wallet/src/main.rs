@@ -46,7 +46,10 @@ fn ask(question: &str) -> Result<String> {
 
 #[tokio::main]
 async fn main() -> Result<()> {
-    let Arguments { folder, command } = Arguments::parse();
+    run(Arguments::parse()).await.map_err(backup::explained)
+}
+
+async fn run(Arguments { folder, command }: Arguments) -> Result<()> {
     fs::create_dir_all(&folder)?;
     let storage = Storage::open(&folder).await?;
     let mut backup = Backup::open(&folder).await?;
