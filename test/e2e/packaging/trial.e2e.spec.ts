@@ -48,7 +48,10 @@ it("runs the guide's test with node:test, and leaves nothing behind", async () =
 });
 
 it("runs it in Jest's ES module mode", async () => {
-  const forJest = EXAMPLE.replace("{ after, test } from 'node:test'", "{ afterAll as after, test } from '@jest/globals'");
+  const forJest = EXAMPLE.replace(
+    "{ after, test } from 'node:test'",
+    "{ afterAll as after, test } from '@jest/globals'",
+  );
   await writeFile(at('wallet/restore.spec.js'), forJest);
   const options = `--config '${JSON.stringify({ transform: {}, testMatch: ['**/*.spec.js'], testTimeout: 200_000 })}'`;
   const { stderr } = await shell(`node --experimental-vm-modules "${ROOT}/node_modules/jest/bin/jest.js" ${options}`);

@@ -46,4 +46,3 @@ async fn an_error_has_its_wait_also_once_the_client_is_closed() {
     let text = describe_error(&error, &spanish()).unwrap().text;
     assert!(text.ends_with("dentro de 2 minutos."), "{text}");
 }
-
