@@ -39,14 +39,14 @@ export function ownerActionsOn({ get }: Pick<Node, 'get'>, clock: FakeClock, cur
     },
 
     /** Runs an owner's check-up. */
-    checkUpOf(owner: string) {
+    checkUpOf(owner: string, asked: Parameters<CheckUpService['respond']>[1] = {}) {
       const nonce = encodeBase64url(systemRng.bytes(32));
       const { text } = signAsOwner(current(), keyOf(owner), 'check-up-request', {
         issuedAt: clock.now(),
         guardianIndex: OWN_INDEX,
         nonce,
       });
-      return get(CheckUpService).respond(text);
+      return get(CheckUpService).respond(text, asked);
     },
 
     /** The claims in an owner's check-up. */

@@ -32,6 +32,11 @@ export const checkUpBody = z.object({
   withNames: z.literal(true).optional(),
   /** Digests of the parts that the response may replace by references. */
   known: knownPartsField,
+  /**
+   * Limits the response. With a backup's id, it has that backup's versions, and neither claims nor deaths. With `claims`, it has the claims
+   * and deaths of all backups, and no versions.
+   */
+  only: z.union([base64urlOf(16), z.literal('claims')]).optional(),
 });
 export type CheckUpBody = z.infer<typeof checkUpBody>;
 export const checkUpResponse = z.object({

@@ -181,6 +181,8 @@ const claimPage = z.object({
 });
 export type ClaimPage = z.infer<typeof claimPage>;
 
+export const onlyBackupsField = z.array(z.union([base64urlOf(16), base64urlOf(32)])).max(64);
+
 /** POST /v1/claims/query: body is a `claim-query`. Backups are listed only after certificate and delay. */
 export const claimQueryBody = z.object({
   query: envelopeTextField,
@@ -189,7 +191,10 @@ export const claimQueryBody = z.object({
   page: claimPage.optional(),
   /** Digests of the parts that the response may replace by references. */
   known: knownPartsField,
+  /** Limits the response's lists of items to these backups, named by backup id or manifest id, and omits those that are lost. */
+  only: onlyBackupsField.optional(),
 });
+export type ClaimQueryBody = z.infer<typeof claimQueryBody>;
 export const claimQueryResponse = z.object({
   status: z.enum(CLAIM_STATUSES),
   openedAt: timestampField,

@@ -59,7 +59,7 @@ describeOnBothEngines('when the owner of a will recovers', (databases) => {
   async function shownTo(built: BuiltClaim, { withKem = true } = {}) {
     const kem = withKem ? buildKemOffer(sessionKemKeyPair(built.session.signing), systemRng) : undefined;
     const fields = { claimId: built.claim.id, nonce: requestNonce(kem, systemRng) };
-    return (await node.get(ClaimQueryService).query(node.signAsClaimant(built, 'claim-query', fields), kem)).wills;
+    return (await node.get(ClaimQueryService).query(node.signAsClaimant(built, 'claim-query', fields), { kem })).wills;
   }
   const caseOf = ({ claim }: BuiltClaim) => node.get(CasesService).get(claim.id);
   const deleteAs = (owner: string) => codeOf(() => node.sayAs(owner, 'deletion', { backupId: idOf(will), nonce }));

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import {
-  type ClaimPage,
+  type ClaimQueryBody,
   type ClaimQueryResponse,
   isListComplete,
   isWillAtStake,
@@ -13,7 +13,6 @@ import {
   LIMITS,
   expiredBackups,
   unopenedBackups,
-  type KemOffer,
   verifyKemOffer,
   findForgottenAt,
   hasRecordGap,
@@ -26,7 +25,7 @@ import { Database } from '../../platform/database/index.js';
 import { fromInput } from '../../platform/problem/index.js';
 import { EvidenceRepository } from '../claims/evidence/evidence.repository.js';
 import { isPauseShown } from '../claims/pause/objections.js';
-import type { ClaimSnapshot } from '../claims/status/claim-snapshot.js';
+import type { BackupSnapshot, ClaimSnapshot } from '../claims/status/claim-snapshot.js';
 import { ClaimStatusService } from '../claims/status/claim-status.service.js';
 import { hasJoined, heirsProgressOf } from '../inheritance/claim-progress.js';
 import { FederationService } from '../membership/federation.service.js';
@@ -39,6 +38,10 @@ import { UnavailableBackupsService } from './unavailable-backups.service.js';
 
 /** Prefetch limit. With more backups under one identity, the next request cannot be predicted. */
 const MAX_PREFETCHED = 4;
+
+/** A manifest id stands for its backup, but only once the claimant may see that version. */
+const backupIdsIn = (ids: readonly string[], shown: readonly BackupSnapshot[]): ReadonlySet<string> =>
+  new Set([...ids, ...shown.flatMap(({ manifestId, backupId }) => (ids.includes(manifestId) ? backupId : []))]);
 
 /** Reports a claim's status to its claimant, including the backups that it may open and their guess counters. */
 @Injectable()
@@ -57,10 +60,12 @@ export class ClaimQueryService {
 
   /**
    * @param text - A `claim-query`, signed by the claim's session key in any epoch that has begun.
-   * @param kem - The key to which the plans of wills that were taken over are sealed.
    * @throws ProblemError CLAIM_NOT_FOUND, FEDERATION_MOVED, SIGNATURE_INVALID, CLOCK_SKEW, …
    */
-  async query(text: string, kem?: KemOffer, page: ClaimPage = { from: 0, skip: 0 }): Promise<ClaimQueryResponse> {
+  async query(
+    text: string,
+    { kem, page = { from: 0, skip: 0 }, only }: Omit<ClaimQueryBody, 'query'> = {},
+  ): Promise<ClaimQueryResponse> {
     const query = await fromInput(() => parseEnvelopeOf(text, 'claim-query'));
     const snapshot = await this.getSnapshot(query.body.claimId, page.from);
     const { membership, claim, state, facts, ballot } = snapshot;
@@ -84,7 +89,7 @@ export class ClaimQueryService {
     // Read before the items, so that a delay that ends in between cannot make an empty list look complete.
     const isListed = isListComplete(claim.kind, state, this.clock.now());
     const shown = shownItems(snapshot, this.clock.now());
-    const cutter = new PageCutter(page);
+    const cutter = new PageCutter(page, only && backupIdsIn(only, shown.backups));
     const visible = isJoined || hasExpired || isRejected ? [] : cutter.cut(shown.backups);
     const atStakeFirst = shown.wills.toSorted((a, b) => Number(isWillAtStake(b)) - Number(isWillAtStake(a)));
     // A ticket request comes next, so start the quorum read while the claimant's device derives its keys.
@@ -97,7 +102,7 @@ export class ClaimQueryService {
     }
     const [described, lost, wills] = await Promise.all([
       Promise.all(visible.map((backup) => this.items.describeBackup(backup, snapshot, this.clock.now()))),
-      this.unavailable.list(snapshot, this.clock.now()),
+      only ? [] : this.unavailable.list(snapshot, this.clock.now()),
       isJoined ? [] : this.items.describeWills(cutter.cut(atStakeFirst), snapshot, this.clock.now(), kemKey),
     ]);
     const unusable = visible.filter((_, at) => described[at]?.length === 0);

@@ -4,9 +4,14 @@ import { type ClaimPage, LIMITS } from '@wardkeep/protocol/internal';
 export class PageCutter {
   #isCut = false;
 
-  constructor(private readonly page: ClaimPage) {}
+  /** @param only - The ids of the backups to keep; undefined for all. */
+  constructor(
+    private readonly page: ClaimPage,
+    private readonly only?: ReadonlySet<string>,
+  ) {}
 
-  cut<Item>(items: readonly Item[]): Item[] {
+  cut<Item extends { readonly backupId: string }>(all: readonly Item[]): Item[] {
+    const items = all.filter(({ backupId }) => this.only?.has(backupId) ?? true);
     const end = this.page.skip + LIMITS.backupsPerClaim;
     this.#isCut ||= items.length > end;
     return items.slice(this.page.skip, end);

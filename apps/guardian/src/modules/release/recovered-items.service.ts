@@ -13,7 +13,7 @@ import {
   TAKE_OVER_TYPES,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
-import { Database } from '../../platform/database/index.js';
+import { Database, MemoizedReads, type Reads } from '../../platform/database/index.js';
 import { OwnerClaimsRegistry, type WantedPolicies } from '../backups/enrolment/owner-claims.registry.js';
 import { PlanKeyService } from '../backups/policies/plan-key.service.js';
 import type { BackupRow } from '../backups/storage/backup-rows.js';
@@ -45,9 +45,11 @@ export class RecoveredItemsService {
 
   async findRecovered(rows: readonly BackupRow[], wanted: WantedPolicies | null): Promise<RecoveredItem[]> {
     const found: RecoveredItem[] = [];
+    const reads = new MemoizedReads(this.db);
     for (const [backupId, versions] of groupByBackup(rows.filter(({ status }) => status === 'committed'))) {
       if (backupId === null || (await this.#isSettled(backupId, versions))) continue;
-      const item = await this.#describe(backupId, versions, wanted?.backupId === backupId ? wanted.kemKey : null);
+      const kemKey = wanted?.backupId === backupId ? wanted.kemKey : null;
+      const item = await this.#describe(reads, backupId, versions, kemKey);
       if (item !== null && (item.choice !== null || item.areHeirsBlocked)) found.push(item);
     }
     return found;
@@ -61,11 +63,16 @@ export class RecoveredItemsService {
     return (await this.backups.listOverriddenNamesakes(this.db, backupId, null)).length === 0;
   }
 
-  async #describe(backupId: string, rows: readonly BackupRow[], kemKey: string | null): Promise<RecoveredItem | null> {
+  async #describe(
+    reads: Reads,
+    backupId: string,
+    rows: readonly BackupRow[],
+    kemKey: string | null,
+  ): Promise<RecoveredItem | null> {
     const own = findOwnVersion(rows) ?? (await this.#findTaken(backupId, rows));
     if (own === undefined) return null;
-    const item = await this.records.getItem(this.db, own, 'recovery');
-    const heirsItem = await this.records.getItem(this.db, own, 'inheritance');
+    const item = await this.records.getItem(reads, own, 'recovery');
+    const heirsItem = await this.records.getItem(reads, own, 'inheritance');
     const takeOver = item.record.takeOvers.findLast(({ by }) => by === item.record.ownerKey);
     const renewal = item.versions.findLast(({ madeBy, isCurrent }) => isCurrent && madeBy === item.record.ownerKey);
     const [version, forHeirs] = [item, heirsItem].map((each) =>
@@ -73,9 +80,9 @@ export class RecoveredItemsService {
     );
     if (takeOver === undefined || version === undefined || forHeirs === undefined) return null;
     // A guardian that joined later may not have the claim.
-    const openedAt = (await this.claims.find(this.db, takeOver.claimId))?.opened_at ?? takeOver.notBefore;
+    const openedAt = (await this.claims.find(reads, takeOver.claimId))?.opened_at ?? takeOver.notBefore;
     const candidates = [];
-    for (const policy of candidatePolicies(item, version, openedAt, await this.#findLoss(takeOver.claimId)))
+    for (const policy of candidatePolicies(item, version, openedAt, await this.#findLoss(reads, takeOver.claimId)))
       candidates.push({ ...policy, content: await this.#contentOf(policy) });
     const choice = findPolicyChoice(candidates, version);
     const summary = {
@@ -94,8 +101,8 @@ export class RecoveredItemsService {
     return { ...summary, policies: await this.#offer(choice.offered, enrolledPolicyId(item.record, version), kemKey) };
   }
 
-  async #findLoss(claimId: string): Promise<number | null> {
-    const matches = await this.statements.list(this.db, { claim_id: claimId }, 'backup-match');
+  async #findLoss(reads: Reads, claimId: string): Promise<number | null> {
+    const matches = await this.statements.list(reads, { claim_id: claimId }, 'backup-match');
     const bodies = matches.map(({ text }) => findBody(text));
     return earliest(...bodies.map((body) => (body?.type === 'backup-match' ? body.lostAt : null)));
   }

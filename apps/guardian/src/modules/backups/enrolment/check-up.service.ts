@@ -59,13 +59,15 @@ export class CheckUpService {
    */
   async respond(
     text: string,
-    { missing = [], policiesOf, pendingOf, withNames }: Omit<CheckUpBody, 'request'> = {},
+    { missing = [], policiesOf, pendingOf, withNames, only }: Omit<CheckUpBody, 'request'> = {},
   ): Promise<CheckUpResponse> {
     const membership = await this.federation.current();
     const request = await fromInput(() => this.verify(text, membership));
     const kemKey = await fromInput(() => verifyKemOffer(policiesOf?.kem, request.nonce));
-    const rows = await this.backups.listOwned(this.db, request.signer.key);
-    if (rows.length > 0) {
+    const owned = await this.backups.listOwned(this.db, request.signer.key);
+    const rows = owned.filter((row) => only === undefined || row.backup_id === only);
+    const claimed = only === undefined || only === 'claims' ? owned : [];
+    if (owned.length > 0) {
       await this.useNonce(request);
       if (request.push !== undefined) await this.channels.subscribe(request.signer.key, request.push);
     }
@@ -83,8 +85,8 @@ export class CheckUpService {
       .map((row) => ({ backupId: row.backup_id, number: row.policy_number }));
     const [takeOvers, claims, deaths, warnsByMail, overridden, closed] = await together([
       this.claims.findTakeOvers(request.signer.key, missing),
-      this.claims.find(rows),
-      this.claims.findDeaths(rows),
+      this.claims.find(claimed),
+      this.claims.findDeaths(claimed),
       this.channels.listReachable(rows),
       this.claims.findOverridden(rows),
       this.claims.findClosed(rows),

@@ -30,6 +30,8 @@ const MAX_OWNED = 64;
 const IDS_PER_PAGE = 2000;
 /** Up to this many rows under one identity, loading them all is cheaper than selecting among them. */
 const FEW = 8;
+/** The same if the first rows show no crowd: selecting would find that they are all one owner's, from before and after a recovery. */
+const ONE_OWNER = { keys: 2, rows: 2 * LIMITS.backupsPerIdentity };
 const OWNER_KEY = { owner_key: 'text' } as const;
 const RANKED = { ...OWNER_KEY, versions: 'integer' } as const;
 const NAMESAKE = { ...OWNER_KEY, lookup_tag: 'blob' } as const;
@@ -81,8 +83,13 @@ export class BackupRepository {
 
   /** Committed versions under an identity, oldest first. */
   async listByIdentity(reader: Reads, lookupTag: Uint8Array, filter?: OwnerFilter): Promise<BackupRow[]> {
-    let rows = await reader.all(queries.unranked(lookupTag, FEW + 1), BACKUP);
-    if (rows.length > FEW)
+    let most = FEW;
+    let rows = await reader.all(queries.unranked(lookupTag, most + 1), BACKUP);
+    if (rows.length > most && new Set(rows.map((row) => row.owner_key)).size <= ONE_OWNER.keys) {
+      most = ONE_OWNER.rows;
+      rows = await reader.all(queries.unranked(lookupTag, most + 1), BACKUP);
+    }
+    if (rows.length > most)
       rows = await reader.all(queries.byIdentity(lookupTag, (await filter?.listKeys()) ?? null), BACKUP);
     return rows.sort(
       (a, b) => (a.committed_at ?? 0) - (b.committed_at ?? 0) || (a.manifest_id < b.manifest_id ? -1 : 1),

@@ -94,6 +94,10 @@ export function withEndOfAllPages(state: ClaimState, claim: ClaimRow): ClaimStat
   };
 }
 
+/** Whether q guardians of one config approve the claim, in time or not. */
+export const hasApprovals = ({ ballots, claim }: ClaimContext): boolean =>
+  ballots.some((each) => each.config.size.hasApprovalQuorum(tallyBallot(each, claim.claim_id).approvals.keys()));
+
 /** Finds a guardian's unrevoked approval in the decisive ballot or, as it may have joined since, the current one. */
 export function findApproval({ tally, ballots, ballot, claim }: ClaimSnapshot, index: number): Approval | undefined {
   const current = tallyBallot(ballots.at(-1) ?? ballot, claim.claim_id);

@@ -24,7 +24,13 @@ import { ClaimNameRepository } from '../claim-name.repository.js';
 import { claimProblem } from '../claim-problems.js';
 import { ClaimRepository, type ClaimRow } from '../claim.repository.js';
 import { ClaimFactsService } from './claim-facts.service.js';
-import { type ClaimSnapshot, type KnownFacts, type ClaimContext, withEndOfAllPages } from './claim-snapshot.js';
+import {
+  type ClaimSnapshot,
+  type KnownFacts,
+  type ClaimContext,
+  hasApprovals,
+  withEndOfAllPages,
+} from './claim-snapshot.js';
 import { releaseRecordOf } from '../../backups/storage/item-records.js';
 import { OwnerRecordService } from './owner-record.service.js';
 import { isWill } from '../../backups/storage/stored-backup.js';
@@ -115,11 +121,12 @@ export class ClaimStatusService {
    */
   async getForClaimant(claimId: string, from?: number): Promise<ClaimSnapshot> {
     const [claim, facts] = await together([this.getClaim(claimId), this.facts.of(this.db, claimId)]);
-    const before = await this.snapshotOf(this.db, { ...claim, lookup_tag: null }, facts);
-    const { membership, ballots } = before;
-    return before.state.approvedAt === null
-      ? { ...before, claim }
-      : this.#derive(this.db, { membership, claim, facts, ballots, from });
+    const membership = await this.federation.current();
+    const context = { membership, claim, facts, ballots: ballotsOf(facts.votes, facts.vouches, membership), from };
+    // The stored approval may have been revoked or voided since, so the votes must still show it.
+    if (claim.approved_at !== null && hasApprovals(context)) return this.#derive(this.db, context);
+    const bare = await this.#derive(this.db, { ...context, claim: { ...claim, lookup_tag: null }, from: undefined });
+    return bare.state.approvedAt === null ? { ...bare, claim } : this.#derive(this.db, context);
   }
 
   /**

@@ -48,7 +48,7 @@ describeOnBothEngines('when a name has more versions than a page', (databases) =
     const pages: ClaimQueryResponse[] = [];
     let page: ClaimPage | undefined;
     do {
-      pages.push(claimQueryResponse.parse(await node.queries.query(query, undefined, page)));
+      pages.push(claimQueryResponse.parse(await node.queries.query(query, { page })));
       page = pages.at(-1)!.nextPage;
     } while (page !== undefined);
     return pages;

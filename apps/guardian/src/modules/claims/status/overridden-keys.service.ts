@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { equalBytes } from '@wardkeep/crypto/internal';
 import { type ClaimOverride, earliest, type ParsedStatement, viewerOf, voidFrom } from '@wardkeep/protocol/internal';
-import { Database } from '../../../platform/database/index.js';
+import { MemoizedReads, Database } from '../../../platform/database/index.js';
 import { type OverriddenItem, OwnerClaimsRegistry } from '../../backups/enrolment/owner-claims.registry.js';
 import { keyOverrideOf, OwnerKeyOverrideRepository } from '../../backups/policies/owner-key-override.repository.js';
 import { BackupRepository, type BackupRow } from '../../backups/storage/backup.repository.js';
@@ -65,10 +65,11 @@ export class OverriddenKeysService {
   /** A report reaches all the owner's items, even if it lists only one that another key has since taken over. */
   async #listReports(rows: readonly BackupRow[]): Promise<ClaimOverride[]> {
     const found: ClaimOverride[] = [];
+    const reads = new MemoizedReads(this.db);
     const committed = rows.filter(({ status }) => status === 'committed');
     for (const [backupId, row] of new Map(committed.map((each) => [each.backup_id, each]))) {
       if ((await this.backups.listOverriddenNamesakes(this.db, backupId, null)).length === 0) continue;
-      const { reports } = (await this.owners.getItem(this.db, row, 'recovery')).record;
+      const { reports } = (await this.owners.getItem(reads, row, 'recovery')).record;
       // Under her former name, the key of her own recovery can look like a thief's second one.
       const standing = reports.filter(
         ({ ownerKey, endedAt, isPassedOn }) => ownerKey === row.owner_key && endedAt === null && isPassedOn !== true,

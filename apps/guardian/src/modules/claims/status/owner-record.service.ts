@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { equalBytes } from '@wardkeep/crypto/internal';
+import { encodeBase64url, equalBytes } from '@wardkeep/crypto/internal';
 import {
   deriveOwners,
   type ClaimKind,
@@ -12,7 +12,7 @@ import {
   type Viewer,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
-import { type Reads, together } from '../../../platform/database/index.js';
+import { MemoizedReads, type Reads, together } from '../../../platform/database/index.js';
 import { keyOverrideOf, OwnerKeyOverrideRepository } from '../../backups/policies/owner-key-override.repository.js';
 import {
   BackupRepository,
@@ -49,9 +49,18 @@ interface StoredItems {
   readonly damaged: readonly string[];
 }
 
+/** The versions under one name that bear on an owner key, and the state of their items by id. */
+interface DerivedOwner {
+  readonly rows: readonly BackupRow[];
+  readonly items: ReadonlyMap<string, ItemState>;
+}
+
 /** Loads the records from which the protocol derives the state of owners (docs/protocol/owner.md). */
 @Injectable()
 export class OwnerRecordService {
+  /** By kind, owner key and name. */
+  readonly #derived = new WeakMap<MemoizedReads, Map<string, Promise<DerivedOwner>>>();
+
   constructor(
     private readonly clock: Clock,
     private readonly backups: BackupRepository,
@@ -150,19 +159,40 @@ export class OwnerRecordService {
     return new Map(owners.flatMap((owner) => owner.items.map((item) => [item.record.backupId, item] as const)));
   }
 
-  /** The state of one version's item, with everything that its owner has signed about her other items. */
+  /**
+   * The state of one version's item, with everything that its owner has signed about her other items.
+   *
+   * @param reader - With one `MemoizedReads` for several items, each owner is derived once.
+   */
   async getItem(reader: Reads, row: BackupRow, kind: ClaimKind): Promise<ItemState> {
     return (await this.#getWithRows(reader, row, kind)).item;
   }
 
   async #getWithRows(reader: Reads, row: BackupRow, kind: ClaimKind) {
+    const shared = await this.#findShared(reader, row, kind);
+    const { rows, items } = shared ?? (await this.#deriveOwner(reader, row, kind));
+    const item = items.get(row.backup_id);
+    if (item === undefined) throw new Error('a version belongs to no item');
+    return { item, rows };
+  }
+
+  /** What was derived for another item of the same owner, if it serves this one too. */
+  async #findShared(reader: Reads, row: BackupRow, kind: ClaimKind): Promise<DerivedOwner | null> {
+    if (!(reader instanceof MemoizedReads) || row.status !== 'committed') return null;
+    const known = this.#derived.get(reader) ?? new Map<string, Promise<DerivedOwner>>();
+    const key = [kind, row.owner_key, encodeBase64url(row.lookup_tag)].join();
+    const deriving = known.get(key) ?? this.#deriveOwner(reader, row, kind);
+    this.#derived.set(reader, known.set(key, deriving));
+    const owner = await deriving;
+    return owner.rows.some((each) => each.backup_id === row.backup_id) ? owner : null;
+  }
+
+  async #deriveOwner(reader: Reads, row: BackupRow, kind: ClaimKind): Promise<DerivedOwner> {
     const tags = [row.lookup_tag];
     const filter = this.focusOn(reader, tags, row.manifest_id);
     const rows = await this.listVersions(reader, tags, filter);
     const isListed = rows.some((each) => each.backup_id === row.backup_id);
-    const item = (await this.derive(reader, isListed ? rows : [...rows, row], kind, tags, filter)).get(row.backup_id);
-    if (item === undefined) throw new Error('a version belongs to no item');
-    return { item, rows };
+    return { rows, items: await this.derive(reader, isListed ? rows : [...rows, row], kind, tags, filter) };
   }
 
   /** The history of the owner's other items, for a version's report. */
@@ -179,10 +209,11 @@ export class OwnerRecordService {
   /** The times at which the owner of each backup signed anything, for any of her backups, oldest first. */
   async listSignsOfLife(reader: Reads, backupIds: readonly string[]): Promise<ReadonlyMap<string, readonly number[]>> {
     const found = new Map<string, readonly number[]>();
+    const reads = new MemoizedReads(reader);
     for (const backupId of backupIds) {
       const [newest] = await this.backups.listVersions(reader, backupId);
       const row = newest === undefined ? null : await this.backups.find(reader, newest.manifest_id);
-      if (row !== null) found.set(backupId, (await this.getItem(reader, row, 'inheritance')).signsOfLife());
+      if (row !== null) found.set(backupId, (await this.getItem(reads, row, 'inheritance')).signsOfLife());
     }
     return found;
   }

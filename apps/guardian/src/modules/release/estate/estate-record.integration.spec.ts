@@ -54,7 +54,7 @@ describeOnBothEngines('when heirs and operators ask for the record of an estate'
     }
     async function statusOf(built: BuiltClaim, key?: SigningKey) {
       const { kem, query } = queryOf(built, key);
-      return (await node.queries.query(query.text, kem)).heirs?.backups ?? [];
+      return (await node.queries.query(query.text, { kem })).heirs?.backups ?? [];
     }
     const toldOfRelease = async (built: BuiltClaim, key?: SigningKey) =>
       (await statusOf(built, key)).flatMap(({ backupId, releasedToOtherAt: at }) => (at ? [[backupId, at]] : []));
