@@ -142,10 +142,18 @@ export { veto, vetoFromWarning, type VetoInput, type VetoOutcome } from './owner
 
 // Claimants: an owner on a new device, or the executor who opens an inheritance claim
 export { addEvidence, type AddEvidenceInput } from './claimant/add-evidence.js';
-export { claimStatus, type ClaimedBackupStatus, type ClaimStatusReport } from './claimant/claim-status.js';
+export {
+  backupStatus,
+  claimStatus,
+  type BackupStatusInput,
+  type ClaimedBackupStatus,
+  type ClaimStatusReport,
+  type VersionReport,
+} from './claimant/claim-status.js';
 export type { ClaimSummary, GuardianDecision } from './claimant/claim/claim-summary.js';
 export type { DocumentInput, DocumentStatus, EvidenceReport } from './claimant/claim/documents.js';
 export type { HeirsBackupStatus, JoinedHeir } from './claimant/claim/heirs-status.js';
+export { waitForClaimNews } from './claimant/claim-news.js';
 export { finishRecovery, type FinishRecoveryInput } from './claimant/finish-recovery.js';
 export { dropClaim } from './claimant/drop-claim.js';
 export { openClaim, type ClaimOpened, type OpenClaimInput } from './claimant/open-claim.js';

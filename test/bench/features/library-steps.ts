@@ -77,6 +77,7 @@ export const LIBRARY_STEPS: Partial<Record<FeatureName, Step>> = {
       backup: backupId,
       open,
       status: () => client.claimStatus(device),
+      statusOf: (id) => client.backupStatus(device, { backupId: id }),
     });
     for (const each of opened) await client.finishRecovery(device, each);
     const renewed = opened.filter(({ ownership }) => ownership.status === 'rotated');

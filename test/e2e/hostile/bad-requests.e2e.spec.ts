@@ -56,8 +56,8 @@ const COUNTED = ['statements', 'backups', 'payloads', 'claims', 'evidence', 'own
 const STILL_VALID: Readonly<Record<string, RegExp>> = {
   [PUBLIC_API.currency.path]: /^nonce is "[\w-]{39}$/,
   [PUBLIC_API.kemKeys.path]: /^digests\.\d is "[\w-]{32}"$/,
-  [PUBLIC_API.checkUp.path]: /^no (withSuite2|known)$|^known\.0 is "[\w-]{39}$/,
-  [PUBLIC_API.queryClaim.path]: /^no (kem|known)$|^known\.0 is "[\w-]{39}$/,
+  [PUBLIC_API.checkUp.path]: /^no (withSuite2|known|only)$|^known\.0 is "[\w-]{39}$/,
+  [PUBLIC_API.queryClaim.path]: /^no (kem|known|only)$|^(known|only)\.0 is "[\w-]{39}$/,
 };
 
 describe('when nodes receive malformed requests', () => {

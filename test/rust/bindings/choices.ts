@@ -20,7 +20,7 @@ export const CALLS: Readonly<Record<string, readonly string[]>> = {
     'fetchConditions',
     'chooseConditions',
   ],
-  restore: ['restoreWallet', 'otherSpellings'],
+  restore: ['restoreWallet', 'waitForClaimNews', 'otherSpellings'],
   finish: ['answerDoubt', 'restoreDeletedWill', 'finishRecovery', 'withdrawClaim', 'dropClaim'],
 };
 

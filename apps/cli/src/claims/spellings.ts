@@ -40,7 +40,7 @@ export async function openSpellings(context: ClientContext, input: OpenClaimInpu
 }
 
 /** The newest recovery under each spelling of the name in the newest claim, oldest first. */
-async function listSpellings(context: ClientContext) {
+export async function listSpellings(context: ClientContext) {
   const claims = (await readState(context)).claims.toSorted((a, b) => a.openedAt - b.openedAt);
   const last = claims.at(-1);
   const named = claims.flatMap(({ claimId, sent, federationId }) =>

@@ -17,8 +17,14 @@ export function stateFolder(state: string | undefined): string {
   return state ?? process.env.WARDKEEP_STATE ?? join(homedir(), '.wardkeep');
 }
 
+/** The store that each running command has locked, by the command's signal. */
+const locked = new WeakMap<
+  AbortSignal,
+  { readonly folder: string; readonly store: Awaited<ReturnType<typeof fileStore>> }
+>();
+
 /**
- * Runs `work` with the device state locked.
+ * Runs `work` with the device state locked. Calls within it share the store, and so what the client remembers of responses.
  *
  * @throws InputError STATE_BUSY if another process uses the folder
  */
@@ -27,12 +33,19 @@ export async function withDevice<T>(
   state: string | undefined,
   work: (context: ClientContext) => Promise<T>,
 ): Promise<T> {
-  const store = await fileStore(stateFolder(state));
+  const folder = stateFolder(state);
+  const outer = locked.get(signal);
+  const isNested = outer?.folder === folder;
+  const store = isNested ? outer.store : await fileStore(folder);
+  if (!isNested) locked.set(signal, { folder, store });
   const progress = progressOn(terminal);
   try {
     return await work(clientContext({ store, signal, onProgress: progress.listener }));
   } finally {
     progress.end();
-    await store.release();
+    if (!isNested) {
+      locked.delete(signal);
+      await store.release();
+    }
   }
 }

@@ -1,4 +1,5 @@
 import {
+  backupStatus,
   claimStatus,
   ClientError,
   finishRecovery,
@@ -140,7 +141,15 @@ async function restoreAll(
     outcomes.push(outcome);
     return outcome.recovered;
   };
-  const { opened, report, stopped } = await restoreBackups({ backup: chosen, open, status: () => fetchStatus(call) });
+  const { state, claim: claimId } = call.options;
+  const { opened, report, stopped } = await withDevice(call, state, () =>
+    restoreBackups({
+      backup: chosen,
+      open,
+      status: () => fetchStatus(call),
+      statusOf: (backupId) => withDevice(call, state, (context) => backupStatus(context, { claimId, backupId })),
+    }),
+  );
   const text = outcomes.flatMap((each) => each.text);
   if (call.signal.aborted) {
     call.terminal.err(joinLines(text));

@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import type { ClaimStatusReport } from '@wardkeep/client/internal';
 import { failureOf } from '../command/failure.js';
-import { findWaitError, pauseBefore } from './wait-for-release.js';
+import { findWaitError, isWorthWaiting } from './wait-for-release.js';
 
 const END = 1_000_000;
 const report = (more: Partial<ClaimStatusReport> = {}): ClaimStatusReport =>
@@ -21,18 +21,18 @@ it.each([
   expect(error === null ? 0 : failureOf(error).exitCode).toBe(exitCode);
 });
 
-describe('when the CLI polls a claim for release', () => {
-  it('polls every 30 seconds, and at the end of the waiting period', () => {
-    expect(pauseBefore(report(), END - 20_000)).toBe(20_000);
-    expect(pauseBefore(report(), END - 3_600_000)).toBe(30_000);
+describe('when the CLI waits for a release', () => {
+  it('goes on before the end of the waiting period, and while none is known', () => {
+    expect(isWorthWaiting(report(), END - 3_600_000)).toBe(true);
+    expect(isWorthWaiting(report({ delayEndsAt: null }), END)).toBe(true);
   });
 
-  it('keeps polling if the device clock is ahead within the tolerated skew', () => {
-    expect(pauseBefore(report(), END + 60_000)).toBe(500);
+  it('goes on if the device clock is ahead within the tolerated skew', () => {
+    expect(isWorthWaiting(report(), END + 60_000)).toBe(true);
   });
 
-  it('stops polling after the tolerated skew, or when the claim is vetoed', () => {
-    expect(pauseBefore(report(), END + 71_000)).toBeNull();
-    expect(pauseBefore(report({ outlook: 'stopped' }), END - 20_000)).toBeNull();
+  it('stops after the tolerated skew, or when the claim is vetoed', () => {
+    expect(isWorthWaiting(report(), END + 70_000)).toBe(false);
+    expect(isWorthWaiting(report({ outlook: 'stopped' }), END - 20_000)).toBe(false);
   });
 });

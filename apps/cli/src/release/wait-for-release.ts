@@ -1,12 +1,17 @@
-import { claimStatus, sendEvidence, type ClaimStatusReport, type ClientContext } from '@wardkeep/client/internal';
-import { LIMITS } from '@wardkeep/protocol/internal';
+import {
+  claimStatus,
+  CLOCK_GRACE_MS,
+  findWatch,
+  sendEvidence,
+  waitForClaimNews,
+  type ClaimStatusReport,
+  type ClientContext,
+} from '@wardkeep/client/internal';
 import { CliError } from '../command/cli-error.js';
-import { chooseSpelling } from '../claims/spellings.js';
+import { chooseSpelling, listSpellings } from '../claims/spellings.js';
 
-const MIN_POLL_MS = 500;
-const MAX_POLL_MS = 30_000;
-/** The device's clock may be ahead by the tolerated skew, and the guardians' clocks differ slightly. */
-const GRACE_MS = LIMITS.clockSkewSeconds * 1000 + 10_000;
+/** Pause before turning to another spelling. */
+const SWITCH_MS = 500;
 
 /** Delay before uploading again to a guardian that did not accept a document. */
 const RESEND_MS = 60_000;
@@ -19,7 +24,7 @@ export async function statusAndSend(context: ClientContext, claimId: string | un
 }
 
 /**
- * Polls until a backup can be recovered or there is nothing left to wait for.
+ * Waits until a backup can be recovered or there is nothing left to wait for.
  *
  * @param claimId - the newest claim if omitted
  * @throws CliError INTERRUPTED
@@ -32,10 +37,25 @@ export async function waitForRelease(context: ClientContext, claimId: string | u
     if (isDue && report.evidence.canSend) sentAt = context.clock.now();
     const isEmpty = claimId === undefined && report.outlook === 'not-found';
     const hasOtherSpelling = isEmpty && ((await chooseSpelling(context)) ?? report.claimId) !== report.claimId;
-    const pause = hasOtherSpelling ? MIN_POLL_MS : pauseBefore(report, context.clock.now());
-    if (pause === null) return report;
-    await context.clock.sleep(pause, context.signal);
+    if (!hasOtherSpelling && !isWorthWaiting(report, context.clock.now())) return report;
+    const spellings = claimId === undefined ? await listSpellings(context) : [];
+    const others = spellings.map((each) => each.claimId).filter((id) => findWatch(context, id) !== undefined);
+    if (hasOtherSpelling) await context.clock.sleep(SWITCH_MS, context.signal);
+    else await waitForAny(context, new Set([report.claimId, ...others]));
     if (context.signal?.aborted === true) throw new CliError('INTERRUPTED', 'interrupted');
+  }
+}
+
+/** Resolves at the first news of any of these claims, or at an interruption. */
+async function waitForAny(context: ClientContext, claimIds: ReadonlySet<string>): Promise<void> {
+  const over = new AbortController();
+  const signal = AbortSignal.any(context.signal === undefined ? [over.signal] : [over.signal, context.signal]);
+  try {
+    await Promise.race([...claimIds].map((id) => waitForClaimNews({ ...context, signal }, id)));
+  } catch (error) {
+    if (!signal.aborted) throw error;
+  } finally {
+    over.abort();
   }
 }
 
@@ -56,9 +76,8 @@ export function findWaitError({ outlook }: ClaimStatusReport): CliError | null {
   return new CliError(code, message);
 }
 
-/** Milliseconds until the next poll, or null to stop. */
-export function pauseBefore(report: ClaimStatusReport, now: number): number | null {
-  if (report.outlook !== 'waiting' && report.outlook !== 'unknown') return null;
+export function isWorthWaiting(report: ClaimStatusReport, now: number): boolean {
+  if (report.outlook !== 'waiting' && report.outlook !== 'unknown') return false;
   const forHeirs = (report.heirs ?? []).map(({ at }) => at);
   const ends = [
     report.delayEndsAt,
@@ -67,8 +86,6 @@ export function pauseBefore(report: ClaimStatusReport, now: number): number | nu
     ...forHeirs,
   ];
   const last = Math.max(...ends.map((end) => end ?? 0));
-  if (last === 0) return MAX_POLL_MS / 10;
-  // Every wait is over, so only people can move the claim on.
-  if (now > last + GRACE_MS) return null;
-  return Math.min(MAX_POLL_MS, Math.max(MIN_POLL_MS, last - now));
+  // Once every wait is over, only people can move the claim on.
+  return last === 0 || now < last + CLOCK_GRACE_MS;
 }

@@ -11,11 +11,9 @@ import type { FederationView } from '@wardkeep/client/browser';
 import { useLocation } from 'react-router';
 import { portalClient } from '../device/client.js';
 import { renewPushAfterCheckUp } from '../offline-copy/push-query.js';
+import { checkUpPause, FRESH_MS } from './check-up-pause.js';
 import { keepWarnings } from './keep-warnings.js';
 import type { Checked } from './notices/findings.js';
-
-const FRESH_MS = 60_000;
-const UNHEARD_MS = 15_000;
 
 interface CheckUp {
   readonly checkUp: UseQueryResult<CheckUpResult>;
@@ -42,7 +40,7 @@ const checkUpQuery = (queries: QueryClient, federationId: FederationView['federa
     },
     gcTime: 0,
     staleTime: FRESH_MS,
-    refetchInterval: ({ state }) => (state.data?.isHeard === true ? FRESH_MS : UNHEARD_MS),
+    refetchInterval: checkUpPause,
     refetchOnReconnect: 'always',
   });
 
@@ -71,7 +69,7 @@ export const useCheckUps = (...request: Parameters<typeof useChecked>): CheckUpR
 export const useHealths = (...request: Parameters<typeof useCheckUps>): CheckUpResult['backups'] =>
   useCheckUps(...request).flatMap(({ backups }) => backups);
 
-/** Asks one federation's guardians about this device's backups, and again every minute. It is not a sign of life. */
+/** Asks one federation's guardians about this device's backups, and again after pauses that grow from a minute. It is not a sign of life. */
 export function useCheckUp(federationId: FederationView['federationId']): CheckUp {
   const queries = useQueryClient();
   return { checkUp: useQuery(checkUpQuery(queries, federationId, useLocation().pathname)) };

@@ -92,7 +92,8 @@ export async function openWithText(client: BrowserClient, guess: Guess, options:
     return recovered;
   };
   const status = () => client.claimStatus(claimId, options);
-  const { report, stopped } = await restoreBackups({ backup: backup.manifestId, open, status, except });
+  const statusOf = (backupId: string) => client.backupStatus({ claimId, backupId }, options);
+  const { report, stopped } = await restoreBackups({ backup: backup.manifestId, open, status, statusOf, except });
   return { backups, report, stoppedBy: stopped?.error ?? null };
 }
 

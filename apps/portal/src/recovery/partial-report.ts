@@ -3,7 +3,7 @@ import { type ClaimStatusReport, type ClaimSummary, isBusyCode } from '@wardkeep
 import { isClosedStatus } from '@wardkeep/protocol/internal';
 
 export type PolledReport = Pick<ClaimSummary, 'status' | 'approvalsNeeded' | 'decisions' | 'guardians' | 'heirs'> &
-  Partial<Pick<ClaimStatusReport, 'backups' | 'wills' | 'unavailable' | 'hasUnmatched'>>;
+  Partial<Pick<ClaimStatusReport, 'backups' | 'wills' | 'unavailable' | 'hasUnmatched' | 'isFinished'>>;
 
 const responders = ({ guardians }: PolledReport): number[] =>
   guardians.filter(({ outcome }) => outcome === 'ok').map(({ index }) => index);

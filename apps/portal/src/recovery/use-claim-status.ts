@@ -1,30 +1,24 @@
 import { useQuery, type UseQueryResult } from '@tanstack/react-query';
 import type { ClaimStatusReport } from '@wardkeep/client/internal';
-import { useCallback } from 'react';
+import { useCallback, useState } from 'react';
 import { portalClient } from '../device/client.js';
-import { askBetweenTasks } from '../device/running-tasks.js';
-import { isPartialReport, PartialReportError, type PolledReport } from './partial-report.js';
+import type { PolledReport } from './partial-report.js';
+import { newsQuery, reportQuery } from './polled-report.js';
 
-const POLL_MS = 10_000;
-
-/** Polls a report that decides which screen is shown. Lost responses never change it, and neither does a poll during a task. */
+/** Keeps a report that decides which screen is shown up to date. */
 export function usePolledReport<Report extends PolledReport>(
-  queryKey: readonly string[],
+  queryKey: Parameters<typeof reportQuery>[0],
   ask: (signal: AbortSignal) => Promise<Report>,
   isAsked: boolean,
 ): UseQueryResult<Report> {
-  return useQuery({
-    queryKey,
-    queryFn: async ({ client, signal }) => {
-      const shown = client.getQueryData<Report>(queryKey);
-      if (shown === undefined) return ask(signal);
-      const latest = await askBetweenTasks(() => ask(signal));
-      if (isPartialReport(shown, latest)) throw new PartialReportError(latest);
-      return latest;
-    },
-    enabled: isAsked,
-    refetchInterval: POLL_MS,
+  const [openedAt] = useState(() => Date.now());
+  const report = useQuery({ ...reportQuery(queryKey, ask, openedAt), enabled: isAsked });
+  const check = (signal: AbortSignal) => portalClient().checkClaimNews(queryKey[1], { signal });
+  useQuery({
+    ...newsQuery(queryKey, check, report.dataUpdatedAt),
+    enabled: isAsked && report.isSuccess && report.data.isFinished !== true,
   });
+  return report;
 }
 
 /** When a report arrived, in the guardians' time, as its own times are. */

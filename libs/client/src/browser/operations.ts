@@ -107,6 +107,10 @@ export const OPERATIONS = {
   joinStatus: shared(1),
   estateRecord: shared(1),
   claimStatus: shared(1),
+  backupStatus: shared(1),
+  waitForClaimNews: shared(1),
+  /** One step of `waitForClaimNews`, for a page that keeps its own timers. */
+  checkClaimNews: shared(1),
   addEvidence: shared(1),
   sendEvidence: shared(1),
   /** Calls `onSecrets` on the page once the secrets are decrypted, before it ends. The result has the same objects. */

@@ -22,7 +22,7 @@ import { deviceOverview } from '../device/views.js';
 
 export { checkWebAssembly } from './support.js';
 export { checkInvite } from '../federation/check-invite.js';
-export { claimStatus } from '../claimant/claim-status.js';
+export { backupStatus, claimStatus } from '../claimant/claim-status.js';
 export { restoreDeletedWill, takeOverWills } from '../claimant/wills/take-over-wills.js';
 export { listUnreachableGuardians } from '../federation/list-unreachable-guardians.js';
 export { changePolicy } from '../owner/change-policy.js';
@@ -76,6 +76,8 @@ export const addEvidence = later('addEvidence');
 export const sendEvidence = later('sendEvidence');
 export const withdrawClaim = later('withdrawClaim');
 export const sendMailCode = later('sendMailCode');
+export const checkClaimNews = later('checkClaimNews');
+export const waitForClaimNews = later('waitForClaimNews');
 export const finishRecovery = later('finishRecovery');
 export const answerDoubt = later('answerDoubt');
 export const deleteBackup = later('deleteBackup');

@@ -18,12 +18,12 @@ import {
 } from '../core/index.js';
 import { pendingActsOf, type PendingAct } from '../owner/acts/pending-acts.js';
 import { confirmClaimActs } from '../owner/acts/send-act.js';
-import { changeClaim, getStoredClaim, loadClaim, type OpenedClaim } from './claim/claim-session.js';
+import { changeClaim, getStoredClaim, loadClaim, storedClaimIn, type OpenedClaim } from './claim/claim-session.js';
 import { summarizeClaim, type ClaimSummary } from './claim/claim-summary.js';
 import { disputeIn } from './claim/dispute.js';
 import { doubtIn, earlierIn } from './claim/doubt.js';
 import { evidenceReport, type EvidenceReport } from './claim/documents.js';
-import { isFinished, isRecovery } from './claim/erased-secrets.js';
+import { isFinished, isRecovery, uninstalledKeys } from './claim/erased-secrets.js';
 import { outlookOf, type ClaimOutlook } from './claim/outlook.js';
 import { heldAlready, withEarlierWills } from './claim/held-already.js';
 import { queryClaim, type AgreedBackup, type QueriedClaim } from './claim/query-claim.js';
@@ -38,8 +38,10 @@ import {
 import { deletionOf, describeVersion, selectBackup, unlockOf, withoutExpired, isOlder } from './claim/select-backup.js';
 import { sentDetailsOf, type SentDetails } from './claim/sent-details.js';
 import { unreportedVersions } from './claim/unreported-versions.js';
+import { watchStatus } from './claim/watch.js';
 import { confirmTakeOvers } from './recovery/confirm-take-overs.js';
 import { rememberListed } from './recovery/early-stretch.js';
+import { queryBefore } from './recovery/query-wanted.js';
 import { settleWills } from './wills/take-over-wills.js';
 import type { ClaimedWill } from './wills/will-status.js';
 
@@ -69,6 +71,9 @@ export interface ClaimedBackupStatus extends ClaimableVersion {
   /** The unlock method of the claimed path; `name` and `quorum` need no input. Null if the backup lacks that path. */
   readonly unlock: PathHeader['unlock'] | null;
 }
+
+/** One version in the result of {@link backupStatus}. */
+export type VersionReport = Omit<ClaimedBackupStatus, 'isMeant'>;
 
 /** Result of {@link claimStatus}. */
 export interface ClaimStatusReport extends ClaimSummary {
@@ -117,26 +122,18 @@ export async function claimStatus(context: ClientContext, claimId?: string): Pro
   const claim = await loadClaim(context, known.claimId);
   await confirmTakeOvers(context, claim.federation);
   const askedAt = context.clock.now();
-  const ask = async (federation: OpenedClaim['federation']) => {
-    const current = { ...claim, federation };
-    const queried = await withProgress(context, 'query-claim', () => queryClaim(context, current));
-    // Failing here lets a failed refresh report which of the current guardians are missing.
-    if (queried.responses.size === 0 && hasEpochMismatch(queried.outcomes))
-      throw quorumError('query-claim', 1, queried.outcomes);
-    return { current, queried };
-  };
-  const { current, queried } = await acrossEpochs(context, claim.federation, ask, ({ queried }) =>
-    hasEpochMismatch(queried.outcomes),
-  );
+  const { current, queried } = await queryAcrossEpochs(context, claim, (each) => queryClaim(context, each));
   rememberListed(context, claim.claimId, queried.backups);
-  const { wills } = await settleWills(context, current, queried.responses);
+  const { wills, failure } = await settleWills(context, current, queried.responses);
   const built = buildStatusReport(current, queried, wills);
   const isOver = ['withdrawn', 'expired'].includes(built.status);
   await confirmClaimActs(context, claim.claimId, isOver ? ['claim', 'withdraw'] : ['claim']);
-  const pendingActs = pendingActsOf(await readState(context)).filter(
-    (act) => act.type === 'withdraw' && act.claimId === claim.claimId,
-  );
+  const state = await readState(context);
+  const pendingActs = pendingActsOf(state).filter((act) => act.type === 'withdraw' && act.claimId === claim.claimId);
   const report = { ...built, ...reportedCorrection(context, known), ...(pendingActs.length > 0 && { pendingActs }) };
+  const latest = storedClaimIn(state, claim.claimId);
+  const isPending = pendingActs.length + uninstalledKeys(state, latest).length > 0;
+  watchStatus(context, report, { askedAt, queried, hasWork: isPending || failure !== null || built.evidence.canSend });
   // A dispute is not stored, and `vetoed` without it would say that the owner has stopped the claim.
   const status = report.status === 'vetoed' && report.dispute !== undefined ? 'approved' : report.status;
   // Cached, so that an app can show the last known status before its first request.
@@ -144,7 +141,6 @@ export async function claimStatus(context: ClientContext, claimId?: string): Pro
     status !== claim.stored.status && queried.responses.size >= believedCount(current.federation.config.size);
   if (isNews) await changeClaim(context, claim.claimId, (stored) => ({ ...stored, status }));
   if (!isRecovery(known) || report.backups.length + wills.length + known.takeOvers.length === 0) return report;
-  const [state, latest] = [await readState(context), await getStoredClaim(context, claim.claimId)];
   const held = heldAlready(state, latest, queried.backups);
   const earlier = await unreportedVersions(context, current.federation, state, held);
   // This device has made those versions, so it knows whose seeds they hold.
@@ -165,6 +161,51 @@ export async function claimStatus(context: ClientContext, claimId?: string): Pro
     askedAt: federationTime(context, claim.federation, askedAt),
   };
   return { ...listed, progress: restoreProgress(state, latest, listed, asked) };
+}
+
+/** Input to {@link backupStatus}. */
+export interface BackupStatusInput {
+  /** Defaults to the newest claim of this device. */
+  readonly claimId?: string | undefined;
+  readonly backupId: string;
+}
+
+/**
+ * Asks the guardians about one backup of a claim. It moves the same bytes however many backups there are, and a `recover` of that
+ * backup that follows at once does not ask again.
+ *
+ * @example
+ * ```ts
+ * const [version] = await backupStatus(context, { backupId });
+ * console.log(`${version?.guessesLeft} guesses left`);
+ * ```
+ * @returns its versions among the `backups` of `claimStatus`; none if the claim does not list it
+ * @throws as `claimStatus`
+ */
+export async function backupStatus(
+  context: ClientContext,
+  { claimId, backupId }: BackupStatusInput,
+): Promise<readonly VersionReport[]> {
+  await cryptoReady();
+  const claim = await loadClaim(context, claimId);
+  const { current, queried } = await queryAcrossEpochs(context, claim, (each) => queryBefore(context, each, backupId));
+  return buildStatusReport(current, queried).backups.map(({ isMeant: _, ...version }) => version);
+}
+
+function queryAcrossEpochs(
+  context: ClientContext,
+  claim: OpenedClaim,
+  query: (claim: OpenedClaim) => Promise<QueriedClaim>,
+) {
+  const ask = async (federation: OpenedClaim['federation']) => {
+    const current = { ...claim, federation };
+    const queried = await withProgress(context, 'query-claim', () => query(current));
+    // Failing here lets a failed refresh report which of the current guardians are missing.
+    if (queried.responses.size === 0 && hasEpochMismatch(queried.outcomes))
+      throw quorumError('query-claim', 1, queried.outcomes);
+    return { current, queried };
+  };
+  return acrossEpochs(context, claim.federation, ask, ({ queried }) => hasEpochMismatch(queried.outcomes));
 }
 
 /** @throws TooFewGuardiansError if there is no response; RefusedError if guardians agree on a rejection */

@@ -1,6 +1,6 @@
 /** Erases what a recovery has left on the device. */
 import { cryptoReady } from '@wardkeep/crypto/internal';
-import { changeState, type ClientContext, type StoredClaim } from '../core/index.js';
+import { changeState, readState, type ClientContext, type StoredClaim } from '../core/index.js';
 import { getStoredClaim, loadClaim, type OpenedClaim } from './claim/claim-session.js';
 import { isFinished, isRecovery, markSaved, takeOversOf } from './claim/erased-secrets.js';
 import { queryClaim, type QueriedClaim } from './claim/query-claim.js';
@@ -34,14 +34,25 @@ export async function finishRecovery(context: ClientContext, input: FinishRecove
   await cryptoReady();
   const stored = await getStoredClaim(context, input.claimId);
   if (isFinished(stored) || !isRecovery(stored)) return isFinished(stored);
-  const claim = await loadClaim(context, stored.claimId);
   // A repeated recovery may have opened the renewed version, and the guess at the one taken over is then saved too.
   const taken = takeOversOf(stored).find(({ backupId }) => backupId === input.backupId);
   await markSaved(context, [input.manifestId, taken?.manifestId ?? input.manifestId]);
-  if (taken === undefined) return false;
+  return taken !== undefined && endIfSaved(context, stored.claimId);
+}
+
+/**
+ * Asks the guardians what is left of a recovery, once she has saved all that it took over. Until then they could not end it.
+ *
+ * @returns whether its keys are erased
+ */
+export async function endIfSaved(context: ClientContext, claimId: string): Promise<boolean> {
+  const [state, stored] = [await readState(context), await getStoredClaim(context, claimId)];
+  if (isFinished(stored)) return true;
+  if (!isSettled(state, stored) && stored.isRestored === undefined) return false;
+  const claim = await loadClaim(context, claimId);
   const { size } = claim.federation.config;
   const askedAt = context.clock.now();
-  const queried = await queryClaim(context, claim, (found) => size.hasApprovalQuorum(found.keys()));
+  const queried = await queryClaim(context, claim, { isEnough: (found) => size.hasApprovalQuorum(found.keys()) });
   return endIfComplete(context, claim, queried, askedAt);
 }
 

@@ -38,7 +38,8 @@ import { blameFor, makeGuess } from './recovery/make-guess.js';
 import { doubtIn, earlierIn } from './claim/doubt.js';
 import { deletionOf } from './claim/select-backup.js';
 import { disputeIn } from './claim/dispute.js';
-import { agreedBackups, queryClaim, type AgreedBackup } from './claim/query-claim.js';
+import type { AgreedBackup } from './claim/query-claim.js';
+import { queryWanted } from './recovery/query-wanted.js';
 import { settleOwnership, type Ownership, type ReviewConditions } from './recovery/take-over.js';
 import { chooseBackup } from './recovery/choose-backup.js';
 
@@ -224,10 +225,10 @@ async function openInEpoch(
   wanted: string | undefined,
   memorable: string | null,
 ): Promise<OpenedInEpoch> {
-  const querying = withProgress(context, 'query-claim', () => queryClaim(context, claim, enoughFor(claim)));
+  const querying = withProgress(context, 'query-claim', () => queryWanted(context, claim, wanted, memorable !== null));
   const early = stretchEarly(context, claim, wanted, memorable);
   const { guess, hasOtherText, doubt } = await querying
-    .then(async (queried) => {
+    .then(async ({ queried }) => {
       const backup = chooseBackup(claim, queried, wanted, memorable !== null);
       const found = await findDoubt(context, claim, backup);
       if (found !== undefined && memorable !== null && isRecovery(claim.stored))
@@ -238,7 +239,7 @@ async function openInEpoch(
       return { ...(await makeGuess(context, claim, backup, memorable, early)), doubt: found };
     })
     .finally(() => early?.discard());
-  const queried = await querying;
+  const { queried, listed } = await querying;
   try {
     const counted = await withProgress(context, 'ticket', () => collectTickets(context, guess));
     const correct = await withProgress(context, 'evaluate', () => evaluateGuess(context, counted));
@@ -246,7 +247,7 @@ async function openInEpoch(
     return {
       opened,
       correct,
-      listed: queried.backups,
+      listed,
       doubt,
       outcomes: [queried.outcomes, counted.ticketOutcomes, correct.outcomes, opened.outcomes],
     };
@@ -274,23 +275,4 @@ async function findDoubt(context: ClientContext, claim: OpenedClaim, version: Ag
   const { backupId } = version.manifest.body.header;
   const held = (await readState(context)).backups.find((each) => each.backupId === backupId);
   return held?.doubt ?? doubtIn(claim.stored, version, claim.federation.config.size).doubt;
-}
-
-/**
- * Stops at q responses if each lists backups and t agree on every listed backup and its policy. Otherwise a guardian may be hiding or
- * inventing a backup, so the rest are asked too. So they are after a veto, of which a guardian may hide that it is disputed,
- * and after a doubt, which a guardian may invent.
- */
-function enoughFor(claim: OpenedClaim): NonNullable<Parameters<typeof queryClaim>[2]> {
-  const { config } = claim.federation;
-  return (responses) => {
-    const listing = [...responses].filter(([, response]) => response.backups.length > 0);
-    if (!config.size.hasApprovalQuorum(listing.map(([index]) => index))) return false;
-    if (
-      listing.some(([, { backups }]) => backups.some(({ status, doubt }) => status === 'vetoed' || doubt !== undefined))
-    )
-      return false;
-    const listed = new Set(listing.flatMap(([, response]) => response.backups.map(({ manifest }) => manifest.id)));
-    return agreedBackups(responses, config).filter(({ policy }) => policy !== null).length === listed.size;
-  };
 }

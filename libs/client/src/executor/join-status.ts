@@ -11,6 +11,7 @@ import {
   type JoinedFederation,
 } from '../core/index.js';
 import { summarizeClaim, type ClaimSummary } from '../claimant/claim/claim-summary.js';
+import { watchStatus } from '../claimant/claim/watch.js';
 import { queryClaim } from '../claimant/claim/query-claim.js';
 import { acrossEpochs } from '../core/across-epochs.js';
 import { reportedCorrection } from '../core/clock-correction.js';
@@ -45,15 +46,14 @@ export async function joinStatus(context: ClientContext, claimId?: string): Prom
     return { asking, queried: await withProgress(context, 'query-claim', () => queryClaim(context, asking)) };
   };
   const federation = await openFederation(context, stored.federationId);
+  const askedAt = context.clock.now();
   const { asking, queried } = await acrossEpochs(context, federation, ask, ({ queried: { outcomes } }) =>
     hasEpochMismatch(outcomes),
   );
   // A guardian answers only the key of a join that it holds.
   if (queried.responses.size >= asking.federation.config.size.approvalThreshold)
     await confirmClaimActs(context, stored.claimId, ['join']);
-  return {
-    ...summarizeClaim(asking, queried),
-    ...reportedCorrection(context, federation),
-    words: verificationWords(parseEnvelopeOf(stored.join, 'join').id),
-  };
+  const report = { ...summarizeClaim(asking, queried), ...reportedCorrection(context, federation) };
+  watchStatus(context, report, { askedAt, queried });
+  return { ...report, words: verificationWords(parseEnvelopeOf(stored.join, 'join').id) };
 }

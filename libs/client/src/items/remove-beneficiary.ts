@@ -5,9 +5,10 @@ import { ClientError, InputError, readState, type ClientContext } from '../core/
 import { listUnrestored } from '../device/unrestored.js';
 import { claimOverview } from '../device/views.js';
 import { changePolicyChecked } from '../owner/changes/checked-policy.js';
-import { fetchPolicy } from '../owner/fetch-policy.js';
+import { fetchPolicyWith } from '../owner/fetch-policy.js';
 import { beneficiariesOf, type BeneficiaryEffects } from '../owner/life-events/beneficiary-effects.js';
-import { previewBeneficiaryChange, requireDistinct } from '../owner/life-events/change-beneficiaries.js';
+import { previewAmong, requireDistinct } from '../owner/life-events/change-beneficiaries.js';
+import { fetchOtherItems, type FetchedItem } from '../owner/life-events/left-items.js';
 import { isAmong } from '../owner/life-events/same-person.js';
 import type { ExecutorInput } from '../owner/name-executors.js';
 import { mayName, type OwnItem } from './own-item.js';
@@ -60,10 +61,11 @@ export async function removeBeneficiary(context: ClientContext, removal: Benefic
   const changed: RemovalResult['changed'][number][] = [];
   const missed: RemovalResult['missed'][number][] = [];
   const items = await fetchOwnItems(context, backupIds);
+  const fetched = new Map<BackupId, FetchedItem>();
   for (const item of items.filter((each) => mayName(each, person, now))) {
     try {
       if (item.status === 'held' && backupIds.includes(item.backupId))
-        changed.push(await removeFrom(context, item, removal));
+        changed.push(await removeFrom(context, item, removal, fetched));
       else missed.push(item);
     } catch (error) {
       context.signal?.throwIfAborted();
@@ -78,11 +80,16 @@ async function removeFrom(
   context: ClientContext,
   { backupId, federationId, label }: OwnItem,
   { person, replacement }: BeneficiaryRemoval,
+  fetched: Map<BackupId, FetchedItem>,
 ): Promise<RemovalResult['changed'][number]> {
-  const policy = await fetchPolicy(context, backupId, federationId);
+  const policy = await fetchPolicyWith(context, { backupId, federationId }, { withPending: false });
   const [named, now] = [beneficiariesOf(policy), context.clock.now()];
   const add = replacement === undefined || isAmong(named, replacement.identity, now) ? [] : [replacement];
-  const preview = await previewBeneficiaryChange(context, { backupId, federationId, add, remove: [person] });
+  // Of the effects that are returned, only those for an added heir depend on other items.
+  const preview = await previewAmong(context, { backupId, federationId, add, remove: [person] }, async (own) =>
+    add.length === 0 ? [] : fetchOtherItems(context, own, fetched),
+  );
+  fetched.delete(backupId);
   await changePolicyChecked(context, { ...preview.change, consent: preview.consent });
   const { stillNamedIn, ...effects } = preview.effects;
   return { backupId, label, effects };

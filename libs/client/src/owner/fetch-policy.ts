@@ -32,17 +32,26 @@ export interface FetchedPolicy extends OwnPolicy {
  * @param federationId - optional if the device has joined only one
  * @throws InputError NOT_JOINED, NOT_ENROLLED
  */
-export async function fetchPolicy(
+export function fetchPolicy(
   context: ClientContext,
   backupId: BackupId,
   federationId?: FederationId,
+): Promise<FetchedPolicy> {
+  return fetchPolicyWith(context, { backupId, federationId }, { withPending: true });
+}
+
+/** As {@link fetchPolicy}. For `pending`, each guardian reads all her items, so ask for it only if it is shown. */
+export async function fetchPolicyWith(
+  context: ClientContext,
+  { backupId, federationId }: { readonly backupId: BackupId; readonly federationId?: FederationId | undefined },
+  asked: { readonly withPending: boolean },
 ): Promise<FetchedPolicy> {
   await cryptoReady();
   const { federation, stored, owner } = await openOwnBackup(context, backupId, federationId);
   const {
     latest,
     standing: { status },
-  } = await fetchBackupReport(context, federation, owner, stored, { withPending: true });
+  } = await fetchBackupReport(context, federation, owner, stored, asked);
   const newest = withNewest(stored, latest);
   const isGone = status === 'deleted' || status === 'taken-over';
   const committed = latest?.committed ?? null;

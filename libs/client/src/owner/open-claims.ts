@@ -29,6 +29,8 @@ import { storedVetoesOf, veto } from './veto.js';
 /** For this long after a question, the next try ignores newer claims. Otherwise a stream of them would lock her out. */
 const RETRY_MS = 15 * 60_000;
 
+const ONLY_CLAIMS = { only: 'claims' } as const;
+
 /** What the device is about to sign. */
 export interface Intent {
   /** A sign of life conflicts only with a claim of her death. `unattended` is a saving about which nobody can be asked. */
@@ -115,7 +117,7 @@ async function requireUndisturbed(
     context,
     federation.guardians,
     async (guardian, options) =>
-      isDisturbed((await requestHealth(context, federation, owner, guardian, options)).response),
+      isDisturbed((await requestHealth(context, federation, owner, guardian, options, ONLY_CLAIMS)).response),
     { step: 'check-up', isEnough: (ok) => ok.length >= need && ok.every(({ value }) => !value) },
   );
   if (ok.length < need) throw quorumError('check-up', need, outcomes);
@@ -146,7 +148,8 @@ async function findUnanswered(
   const { ok, outcomes } = await collect(
     context,
     federation.guardians,
-    async (guardian, options) => liveIn((await requestHealth(context, federation, owner, guardian, options)).response),
+    async (guardian, options) =>
+      liveIn((await requestHealth(context, federation, owner, guardian, options, ONLY_CLAIMS)).response),
     // After one report of a claim, every guardian is heard.
     { step: 'check-up', isEnough: (ok) => ok.length >= need && !ok.some(({ value }) => value.some(conflicts)) },
   );

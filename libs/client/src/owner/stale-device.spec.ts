@@ -233,6 +233,7 @@ const CLAIMANT: readonly Row[] = [
   ['openClaim', 'openClaim', (device) => client.openClaim(device, { identity: IDENTITY }), []],
   ['joinClaim', 'carry', (device) => client.joinClaim(device, { claim: OTHER_CLAIM, identity: IDENTITY }), []],
   ['claimStatus', 'queryClaim', (device) => client.claimStatus(device), [undecided]],
+  ['backupStatus', 'queryClaim', (device, backupId) => client.backupStatus(device, { backupId }), [undecided]],
   ['takeOverWills', 'queryClaim', (device) => client.takeOverWills(device), [undecided]],
   [
     'restoreDeletedWill',
@@ -263,6 +264,9 @@ const EXEMPT: readonly OperationName[] = [
   'restoreWallet',
   // Combines `fetchConditions` and `changePolicy`.
   'chooseConditions',
+  // These report a new epoch as news, and leave it to the status.
+  'checkClaimNews',
+  'waitForClaimNews',
   // Calls `veto` for each backup.
   'vetoFromWarning',
   // Only advice, after an enrolment has failed in the current epoch.

@@ -1,4 +1,5 @@
 /** Finds the backup or pending enrolment that holds a wallet. Makes no request. */
+import { memoize } from '@wardkeep/crypto/internal';
 import { FEDIMINT_WALLET_KIND, parseEnvelopeOf, type FedimintWallet } from '@wardkeep/protocol/internal';
 import { isRenewed } from '../claimant/recovery/is-renewed.js';
 import type { DeviceState, StoredBackup } from '../core/index.js';
@@ -38,9 +39,12 @@ export function findHeld<Version extends Pick<StoredBackup, 'backupId' | 'conten
   return found.findLast(({ secret }) => secret.kind === FEDIMINT_WALLET_KIND) ?? found.at(-1) ?? null;
 }
 
+/** Each wallet is compared with each backup. */
+const pathsOf = memoize((manifest) => parseEnvelopeOf(manifest, 'manifest').body.header.paths, 64);
+
 /** False for a will, which does not protect its owner. */
 export const hasRecoveryPath = ({ manifest }: Pick<StoredBackup, 'manifest'>): boolean =>
-  parseEnvelopeOf(manifest, 'manifest').body.header.paths.recovery !== undefined;
+  pathsOf(manifest).recovery !== undefined;
 
 /** A check value can only be tested for one wallet number at a time, and apps count from 0. */
 const TESTED_WALLET_NUMBERS = 16;

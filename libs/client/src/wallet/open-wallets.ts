@@ -1,6 +1,6 @@
 /** Opens the backups of a restore, and takes over those of this app. */
 import { backupIdField, mergeFedimintInvites, type BackupSecret } from '@wardkeep/protocol/internal';
-import { claimStatus, type ClaimStatusReport } from '../claimant/claim-status.js';
+import { backupStatus, claimStatus, type ClaimStatusReport } from '../claimant/claim-status.js';
 import { getStoredClaim } from '../claimant/claim/claim-session.js';
 import { recoverReviewed, type Recovered } from '../claimant/recover.js';
 import { restoreBackups, type RestoreBackupsInput } from '../claimant/restore-backups.js';
@@ -59,7 +59,8 @@ export async function openWallets(
       },
     });
   const status = () => claimStatus(context, claimId);
-  const input = { backup: first, open, status, except: leftBackups(claim, before) };
+  const statusOf = (backupId: string) => backupStatus(context, { claimId, backupId });
+  const input = { backup: first, open, status, statusOf, except: leftBackups(claim, before) };
   const isDoubted = versionsOf(before, first).some(({ doubt }) => doubt !== undefined);
   const result = await (isDoubted ? openDoubted(input, before) : restoreBackups(input));
   const opened: Recovered[] = [];

@@ -3,8 +3,8 @@ import type { FedimintWallet } from '@wardkeep/protocol/internal';
 import { claimOverview } from '../device/views.js';
 import { claimStatus } from '../claimant/claim-status.js';
 import { getStoredClaim } from '../claimant/claim/claim-session.js';
-import { isFinished, isRecovery, takeOversOf } from '../claimant/claim/erased-secrets.js';
-import { finishRecovery } from '../claimant/finish-recovery.js';
+import { isFinished, isRecovery, markSaved, takeOversOf } from '../claimant/claim/erased-secrets.js';
+import { endIfSaved } from '../claimant/finish-recovery.js';
 import {
   ClientError,
   isPassingCode,
@@ -90,9 +90,15 @@ async function finishRestore(context: ClientContext, claim: StoredClaim, saved: 
   if (typeof report !== 'string') await noteDeadlines(context, report).catch(codeOf);
   const isLeft = typeof report !== 'string' && (countRemaining(claim, report) ?? 0) > 0;
   const { backups } = await readState(context);
-  for (const { backupId, manifestId } of takeOversOf(claim))
-    if (backups.some((each) => each.backupId === backupId && !isDoubted(each) && holdsOnly(each, saved)))
-      await finishRecovery(context, { claimId, backupId, manifestId }).catch(codeOf);
+  const kept = takeOversOf(claim)
+    .filter(({ backupId }) =>
+      backups.some((each) => each.backupId === backupId && !isDoubted(each) && holdsOnly(each, saved)),
+    )
+    .map(({ manifestId }) => manifestId);
+  if (kept.length > 0)
+    await markSaved(context, kept)
+      .then(() => endIfSaved(context, claimId))
+      .catch(codeOf);
   return !isLeft && claimOverview(await getStoredClaim(context, claimId)).unsaved?.length === 0;
 }
 

@@ -17,6 +17,7 @@ import {
   withEntry,
   type StoredClaim,
   type ClientContext,
+  type DeviceState,
   type JoinedFederation,
 } from '../../core/index.js';
 
@@ -41,7 +42,11 @@ export interface OpenedClaim extends ClaimParticipant {
  * @throws InputError NOT_CLAIMED
  */
 export async function getStoredClaim(context: ClientContext, claimId?: string): Promise<StoredClaim> {
-  const { claims } = await readState(context);
+  return storedClaimIn(await readState(context), claimId);
+}
+
+/** As {@link getStoredClaim}, in a state that the caller has read. */
+export function storedClaimIn({ claims }: DeviceState, claimId?: string): StoredClaim {
   const newestFirst = [...claims].sort((a, b) => b.openedAt - a.openedAt);
   const stored = claimId === undefined ? newestFirst[0] : claims.find((claim) => claim.claimId === claimId);
   if (stored === undefined) throw new InputError('NOT_CLAIMED', 'this device has opened no such claim');

@@ -1,5 +1,5 @@
 /** Erases the blinds of recovery claims, and tells which secrets a claim still needs. A blind and its α test the memorable information offline. */
-import type { SecretBytes } from '@wardkeep/crypto/internal';
+import { memoize, type SecretBytes } from '@wardkeep/crypto/internal';
 import { parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import {
   changeState,
@@ -17,10 +17,14 @@ export const hasBlind = (guess: StoredAttempt): guess is BlindedAttempt => guess
 /** Whether the claim's session keys are erased. */
 export const isFinished = ({ keys }: StoredClaim): boolean => keys === null;
 
-export const isRecovery = ({ claim }: StoredClaim): boolean => parseEnvelopeOf(claim, 'claim').body.kind === 'recovery';
+/** Each step of a recovery reads all of these public statements again. A claim has at most 64 take-overs. */
+const claimBodyOf = memoize((text) => parseEnvelopeOf(text, 'claim').body, 16);
+const takeOverBodyOf = memoize((text) => parseEnvelopeOf(text, 'owner-key').body, 256);
+
+export const isRecovery = ({ claim }: StoredClaim): boolean => claimBodyOf(claim).kind === 'recovery';
 
 export const takeOversOf = ({ takeOvers }: StoredClaim) =>
-  takeOvers.map(({ statement, ...kept }) => ({ ...parseEnvelopeOf(statement, 'owner-key').body, ...kept }));
+  takeOvers.map(({ statement, ...kept }) => ({ ...takeOverBodyOf(statement), ...kept }));
 
 /** The seed of the one owner key that a claim installs on all its items; undefined before the first take-over. */
 export const newOwnerSeedOf = (claim: StoredClaim): SecretBytes | undefined =>

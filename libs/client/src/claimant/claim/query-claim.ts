@@ -2,6 +2,9 @@
 import { inSteps } from '@wardkeep/crypto/internal';
 import {
   type ClaimPage,
+  type ClaimQueryResponse,
+  onlyBackupsField,
+  parseEnvelopeOf,
   parseGuardianIndex,
   type GuardianIndex,
   type ParsedStatement,
@@ -52,6 +55,8 @@ export interface AgreedBackup {
 export interface QueriedClaim {
   readonly outcomes: readonly Outcome<VerifiedClaimResponse>[];
   readonly responses: ReadonlyMap<GuardianIndex, VerifiedClaimResponse>;
+  /** The first page of each response, unverified. */
+  readonly firstPages: ReadonlyMap<number, ClaimQueryResponse>;
   /** Every verified vote from any response. */
   readonly votes: readonly Vote[];
   /** Every verified vouch from any response. */
@@ -64,35 +69,46 @@ export interface QueriedClaim {
   readonly joins: readonly JoinedHeir[];
 }
 
+interface QueryOptions {
+  /** Ends the wait early. If it is given, only q guardians are asked at first. */
+  readonly isEnough?: (responses: ReadonlyMap<GuardianIndex, VerifiedClaimResponse>) => boolean;
+  /** The backup ids or manifest ids of the backups to list. The result then says nothing about other items. */
+  readonly only?: readonly string[] | undefined;
+}
+
 /**
  * Queries the guardians about a claim. No single guardian is trusted: votes are verified, and a backup counts only if t
  * guardians list it.
- *
- * @param isEnough - ends the wait early; if given, only q guardians are asked at first
  */
 export async function queryClaim(
   context: ClientContext,
   claim: ClaimParticipant,
-  isEnough?: (responses: ReadonlyMap<GuardianIndex, VerifiedClaimResponse>) => boolean,
+  { isEnough, only }: QueryOptions = {},
 ): Promise<QueriedClaim> {
   const { config } = claim.federation;
-  const kemKey =
-    suiteOf(config) === 'wardkeep-2' ? await inSteps(() => sessionKemKeyPair(claim.session.signing)) : undefined;
+  // Only the keys of wills are sealed to it.
+  const offersKey = suiteOf(config) === 'wardkeep-2' && only === undefined;
+  const kemKey = offersKey ? await inSteps(() => sessionKemKeyPair(claim.session.signing)) : undefined;
+  // Guardians would refuse an id that the user has mistyped.
+  const limit = onlyBackupsField.safeParse(only).data;
+  const received = new Map<number, ClaimQueryResponse>();
   const check = responseVerifier(claim.federation, claim.claimId);
   const askFor =
     (pages?: ReadonlyMap<number, ClaimPage>): GuardianCall<VerifiedClaimResponse> =>
     async (guardian, options) => {
       const page = pages?.get(guardian.index);
       const kem = kemKey && buildKemOffer(kemKey, context.rng);
-      const memory = memoryOf(context, JSON.stringify([claim.claimId, guardian.index, page]));
+      const memory = memoryOf(context, JSON.stringify([claim.claimId, guardian.index, page, limit === undefined]));
       // Signed per request, because guardians reject a query older than a minute.
       const response = await sendDated(context, claim.federation, guardian, (now) => {
         const query = buildClaimQuery(claim, now, context.rng, kem).text;
-        return guardian.queryClaim({ query, ...(kem && { kem }), ...(page && { page }) }, { ...options, memory });
+        const body = { query, ...(kem && { kem }), ...(page && { page }), ...(limit && { only: limit }) };
+        return guardian.queryClaim(body, { ...options, memory });
       });
       // Before the first vote, nothing that is signed in a response reveals an epoch change.
       if (response.epoch > config.epoch) throw new MovedError(guardian.index, 'EPOCH_OVER');
-      return inSteps(() => check(response));
+      if (page === undefined) received.set(guardian.index, response);
+      return inSteps(() => check(only === undefined ? response : limitedTo(only, response)));
     };
   const { guardians } = claim.federation;
   const { outcomes: collected } = await collect(context, guardians, askFor(), {
@@ -117,7 +133,21 @@ export async function queryClaim(
   const vouches = new Map(reports.flatMap((response) => response.vouches).map((vouch) => [vouch.id, vouch]));
   const backups = agreedBackups(responses, config);
   const [heirs, joins] = [heirsIn(responses, config), joinsIn(responses, config)];
-  return { outcomes, responses, votes: [...votes.values()], vouches: [...vouches.values()], backups, heirs, joins };
+  const isCounted = (index: number): boolean =>
+    outcomes.some((each) => each.index === index && (each.kind === 'ok' || each.kind === 'invalid'));
+  const firstPages = new Map([...received].filter(([index]) => isCounted(index)));
+  const signed = { votes: [...votes.values()], vouches: [...vouches.values()] };
+  return { outcomes, responses, firstPages, ...signed, backups, heirs, joins };
+}
+
+/** A guardian may list more than it was asked for. The others would then seem to hide those backups. */
+function limitedTo(ids: readonly string[], response: ClaimQueryResponse): ClaimQueryResponse {
+  const versions = response.backups.map((version) => {
+    const { id, body } = parseEnvelopeOf(version.manifest, 'manifest');
+    return { version, id, backupId: body.header.backupId };
+  });
+  const wanted = new Set([...ids, ...versions.flatMap(({ id, backupId }) => (ids.includes(id) ? backupId : []))]);
+  return { ...response, backups: versions.flatMap(({ version, backupId }) => (wanted.has(backupId) ? version : [])) };
 }
 
 /** A first page does not show whether a guardian hides a backup on a later one. */

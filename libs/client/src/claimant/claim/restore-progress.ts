@@ -14,6 +14,7 @@ import type { ClaimSummary } from './claim-summary.js';
 import { isRecovery, takeOversOf, uninstalledKeys } from './erased-secrets.js';
 import type { AgreedBackup, QueriedClaim } from './query-claim.js';
 import type { VersionStatus } from './readiness.js';
+import { canSpareGuess } from './spare-guess.js';
 
 /** One backup under the claimed identity, however many of its versions are listed. */
 export interface RestoreItem {
@@ -136,12 +137,13 @@ export function restoreItems(
   const earlierIds = new Set(earlier.map(idOf));
   const restored = new Set([...restoredIds(state, claim), ...earlierIds]);
   const own = linkedIds(preferOwn(claim, listed), listed);
+  const takeOvers = takeOversOf(claim);
   return listed.flatMap(({ manifest, committedAt, policy }) => {
     const { backupId, ownerKey: madeBy } = manifest.body.header;
     const versions = backups.filter((each) => each.backupId === backupId);
     const [newest, ...older] = versions;
     if (newest?.manifestId !== manifest.id) return [];
-    const taken = takeOversOf(claim).find((each) => each.backupId === backupId);
+    const taken = takeOvers.find((each) => each.backupId === backupId);
     const ids = new Set([taken?.manifestId, ...versions.map(({ manifestId }) => manifestId)]);
     const guesses = claim.attempts.filter(({ manifestId }) => ids.has(manifestId));
     const isRotated = state.backups.every(
@@ -158,7 +160,6 @@ export function restoreItems(
       : versions.some((each) => statusOf(each) === 'ready')
         ? 'ready'
         : statusOf(newest);
-    const canSpareGuess = newest.guessesLeft > 1 && guesses.at(-1)?.status !== 'wrong';
     const item: RestoreItem = {
       backupId,
       madeBy,
@@ -172,13 +173,7 @@ export function restoreItems(
       isFinished,
       releasableAt: newest.releasableAt,
       ...(newest.releasableAt !== null && { expiresAt: recoveryDeadline({ delayEndsAt }, newest.releasableAt) }),
-      mayTryUnasked:
-        !isFinished &&
-        canSpareGuess &&
-        older.length === 0 &&
-        status === 'ready' &&
-        deletedAt === undefined &&
-        doubt === undefined,
+      mayTryUnasked: !isFinished && !isExpired && guesses.at(-1)?.status !== 'wrong' && canSpareGuess(versions),
       conditions: older.length === 0 && doubt === undefined ? (policy?.body.paths ?? null) : null,
     };
     return [item];

@@ -21,6 +21,12 @@ export function rememberListed({ store }: ClientContext, claimId: string, backup
   lastListed.set(store, { claimId, backups });
 }
 
+/** What the last status check of a claim listed. Only the manifests cannot have changed since. */
+export function recallListed({ store }: ClientContext, claimId: string): readonly AgreedBackup[] {
+  const listed = lastListed.get(store);
+  return listed?.claimId === claimId ? listed.backups : [];
+}
+
 export interface EarlyStretch {
   /** The result, which the caller then wipes; null if it is for another version or text. */
   take(backup: AgreedBackup, text: string): Promise<StretchedMemorable> | null;
@@ -30,15 +36,14 @@ export interface EarlyStretch {
 
 /** @returns null unless the last status check showed the wanted backup as releasable */
 export function stretchEarly(
-  { store }: ClientContext,
+  context: ClientContext,
   { claimId, stored }: OpenedClaim,
   wanted: string | undefined,
   typed: string | null,
 ): EarlyStretch | null {
-  const listed = lastListed.get(store);
-  if (listed?.claimId !== claimId || typed === null) return null;
-  const backups =
-    wanted === undefined ? preferFitting(stored, preferOwn(stored, listed.backups), true) : listed.backups;
+  if (typed === null) return null;
+  const listed = recallListed(context, claimId);
+  const backups = wanted === undefined ? preferFitting(stored, preferOwn(stored, listed), true) : listed;
   const [expected, other] = selectBackup(backups, wanted);
   if (expected === undefined || other !== undefined) return null;
   if (expected.status !== 'releasable') return null;

@@ -83,7 +83,7 @@ interface TakeOverInput extends OwnChoice {
   readonly review: ReviewConditions | undefined;
   /** Release statements, as proof for guardians that did not release. */
   readonly releases: readonly string[];
-  /** All backups that guardians list for the claim. */
+  /** The listed versions of this backup, and of others at which the device has a guess. */
   readonly listed: readonly AgreedBackup[];
   readonly secrets: readonly BackupSecret[];
   /** The memorable information as typed, which the new version keeps; null if the backup is locked by a name. */

@@ -1,5 +1,5 @@
 /** Takes over the wills of a recovery once their wait is over (docs/protocol/recovery.md). */
-import { cryptoReady } from '@wardkeep/crypto/internal';
+import { cryptoReady, type SigningKey } from '@wardkeep/crypto/internal';
 import { buildWillOwnerKey, statementIdField } from '@wardkeep/protocol/internal';
 import { federationTime } from '../../core/clock-correction.js';
 import { acrossEpochs } from '../../core/across-epochs.js';
@@ -100,46 +100,51 @@ export async function settleWills(
   responses: WillResponses,
   undeleted?: string,
 ) {
-  const wills: ClaimedWill[] = [];
-  let failure: RefusedError | TooFewGuardiansError | null = null;
-  for (const will of willsIn(responses, claim.federation.config)) {
-    const isStored = claim.stored.wills?.stored.includes(will.backupId) === true;
-    const isWanted = !awaitsConsent(will) || will.backupId === undeleted;
-    const isDue = isWanted && (will.status === 'ready' || will.status === 'taken-over');
-    try {
-      if (isDue && !isStored) await takeOver(context, claim, will, responses);
-      wills.push(isDue || isStored ? { ...will, status: 'taken-over', readyAt: null } : will);
-    } catch (error) {
-      if (!(error instanceof RefusedError || error instanceof TooFewGuardiansError)) throw error;
-      failure ??= error;
-      wills.push({ ...will, status: 'ready' });
-    }
-  }
+  const listed = willsIn(responses, claim.federation.config);
+  const isStored = ({ backupId }: ClaimedWill): boolean => claim.stored.wills?.stored.includes(backupId) === true;
+  const isWanted = (will: ClaimedWill): boolean => !awaitsConsent(will) || will.backupId === undeleted;
+  const due = listed.filter((will) => isWanted(will) && !isStored(will) && DUE.includes(will.status));
+  const failures = await takeOver(context, claim, due, responses);
+  const wills = listed.map((will): ClaimedWill => {
+    if (failures.has(will)) return { ...will, status: 'ready' };
+    return isStored(will) || due.includes(will) ? { ...will, status: 'taken-over', readyAt: null } : will;
+  });
+  const [failure = null] = failures.values();
   return { wills, failure };
 }
 
-async function takeOver(
-  context: ClientContext,
-  claim: OpenedClaim,
-  will: ClaimedWill,
-  known: WillResponses,
-): Promise<void> {
-  const { federation, claimId, session } = claim;
+const DUE: readonly ClaimedWill['status'][] = ['ready', 'taken-over'];
+
+/**
+ * Sends each take-over that guardians lack, then fetches all the wills with one query and stores them.
+ *
+ * @returns the error of each will that is not stored
+ */
+async function takeOver(context: ClientContext, claim: OpenedClaim, due: readonly ClaimedWill[], known: WillResponses) {
+  const failures = new Map<ClaimedWill, RefusedError | TooFewGuardiansError>();
+  if (due.length === 0) return failures;
+  const failing = (wills: readonly ClaimedWill[]) => (error: unknown) => {
+    if (!(error instanceof RefusedError || error instanceof TooFewGuardiansError)) throw error;
+    for (const will of wills) failures.set(will, error);
+  };
   const key = await prepareOwnerKey(context, claim);
-  let latest = { claim, responses: known };
-  if (will.status === 'ready') {
-    const wanted = { claimId, backupId: will.backupId, manifestId: statementIdField.parse(will.manifestId) };
-    const { text } = buildWillOwnerKey(
-      wanted,
-      federation.config,
-      { session: session.signing, newOwner: key },
-      federationTime(context, federation),
-    );
-    await withProgress(context, 'install-owner-key', () =>
-      submitStatements(context, federation, { text }, { need: (size) => size.approvalThreshold }),
-    );
-    latest = await queryCurrent(context, claim);
-  }
-  if (!(await storeWill(context, latest.claim, { ...will, key }, latest.responses)))
-    throw new TooFewGuardiansError('query-claim', federation.config.size.recoverThreshold, 0, []);
+  const ready = due.filter(({ status }) => status === 'ready');
+  for (const will of ready) await sendTakeOver(context, claim, will, key).catch(failing([will]));
+  const sent = ready.filter((will) => !failures.has(will));
+  const fetched = sent.length === 0 ? undefined : await queryCurrent(context, claim).catch(failing(sent));
+  const latest = fetched ?? { claim, responses: known };
+  for (const will of due.filter((each) => !failures.has(each)))
+    if (!(await storeWill(context, latest.claim, { ...will, key }, latest.responses)))
+      failures.set(will, new TooFewGuardiansError('query-claim', claim.federation.config.size.recoverThreshold, 0, []));
+  return failures;
+}
+
+async function sendTakeOver(context: ClientContext, claim: OpenedClaim, will: ClaimedWill, newOwner: SigningKey) {
+  const { federation, claimId, session } = claim;
+  const wanted = { claimId, backupId: will.backupId, manifestId: statementIdField.parse(will.manifestId) };
+  const signers = { session: session.signing, newOwner };
+  const { text } = buildWillOwnerKey(wanted, federation.config, signers, federationTime(context, federation));
+  await withProgress(context, 'install-owner-key', () =>
+    submitStatements(context, federation, { text }, { need: (size) => size.approvalThreshold }),
+  );
 }

@@ -1,6 +1,7 @@
 /** The device store, and serialised updates to it. */
 import type { StatementId } from '@wardkeep/protocol/internal';
-import { EMPTY_STATE, encodeStoredState, parseDeviceState, type DeviceState } from './device-state.js';
+import { EMPTY_STATE, encodeStoredState, type DeviceState } from './device-state.js';
+import { forgetStateOf, parseStateOf } from './parsed-states.js';
 import { createStoreQueue } from './store-queue.js';
 
 /** Storage for the device state, such as a file or IndexedDB. It holds one text, which contains private keys. */
@@ -34,7 +35,9 @@ const queueUpdate = createStoreQueue();
  */
 export async function readState(context: { readonly store: DeviceStore }): Promise<DeviceState> {
   const text = await context.store.load();
-  return text === null ? EMPTY_STATE : parseDeviceState(text);
+  if (text !== null) return parseStateOf(context.store, text);
+  forgetStateOf(context.store);
+  return EMPTY_STATE;
 }
 
 /**
@@ -50,6 +53,7 @@ export async function changeState(
   const perform = async (): Promise<DeviceState> => {
     const next = change(await readState(context));
     await store.save(encodeStoredState(next));
+    forgetStateOf(store);
     return next;
   };
   return queueUpdate(store, () => store.exclusively?.(perform) ?? perform());

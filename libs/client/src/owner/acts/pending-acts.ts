@@ -2,6 +2,7 @@
  * The signed acts whose outcome is open, and what settling one changes in the device state (docs/adr/devices.md). An act is
  * stored before it is sent. It leaves the list when it is done, when it is proven not done, or when a later act overtakes it.
  */
+import { memoize } from '@wardkeep/crypto/internal';
 import {
   deletionTakesEffectAt,
   parseEnvelope,
@@ -36,8 +37,11 @@ export interface PendingAct {
 /** The limit applies per backup. */
 const MAX_RECENT_STATEMENTS = 64;
 
+/** A veto from a warning makes one act for each item, and each of them searches all. */
+const parseOnce = memoize((text) => parseEnvelope(text), 64);
+
 /** The type that a stored act has by construction. */
-const parseAct = ({ statement }: StoredAct) => parseEnvelope(statement) as { id: StatementId; body: Body<ActType> };
+const parseAct = ({ statement }: StoredAct) => parseOnce(statement) as { id: StatementId; body: Body<ActType> };
 
 export function describeAct(act: StoredAct): PendingAct {
   const { id, body } = parseAct(act);

@@ -167,7 +167,7 @@ async function askAll(
         owner,
         guardian,
         options,
-        withPending ? { pendingOf: backupId } : {},
+        { only: backupId, ...(withPending && { pendingOf: backupId }) },
       );
       if (!isFresh) return null;
       fresh.set(guardian.index, { health: body, response });

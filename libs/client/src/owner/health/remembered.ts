@@ -1,6 +1,6 @@
 /** Keeps what guardians said in the last check-up, so that the next one moves only what has changed. */
 import { changeState, readState, type ClientContext, type DeviceState } from '../../core/index.js';
-import { ResponseMemory } from '../../core/response-memory.js';
+import { memoryOf, ResponseMemory } from '../../core/response-memory.js';
 import type { DeviceOwnerKey } from '../owner-key.js';
 
 type LastCheckUp = NonNullable<DeviceState['lastCheckUps']>[number];
@@ -9,6 +9,12 @@ type LastCheckUp = NonNullable<DeviceState['lastCheckUps']>[number];
 const MAX_TEXTS = 6;
 /** Characters of one guardian's parts. Fewer are not worth a write, and more could be a dishonest guardian's ballast. */
 const [MIN_STORED, MAX_STORED] = [512, 512 * 1024];
+
+const statementsOf = (backups: DeviceState['backups'], guardian: number): string[] =>
+  backups.flatMap(({ backupVersion, manifest, epochPart, policy, receipts }) => [
+    ...[manifest, epochPart, policy],
+    ...receipts.filter(({ index }) => index === guardian && backupVersion === 1).map(({ receipt }) => receipt),
+  ]);
 
 /** The memories of one owner key, by guardian index. */
 class KeyMemory {
@@ -27,11 +33,13 @@ class KeyMemory {
     return memory;
   }
 
+  ofBackup(guardian: number, id: string): ResponseMemory {
+    const backups = this.#backups.filter(({ backupId }) => backupId === id);
+    return new ResponseMemory({ own: statementsOf(backups, guardian) });
+  }
+
   #load(guardian: number): ResponseMemory {
-    const own = this.#backups.flatMap(({ backupVersion, manifest, epochPart, policy, receipts }) => [
-      ...[manifest, epochPart, policy],
-      ...receipts.filter(({ index }) => index === guardian && backupVersion === 1).map(({ receipt }) => receipt),
-    ]);
+    const own = statementsOf(this.#backups, guardian);
     const parts = (this.stored?.parts ?? []).filter(({ from }) => from.includes(guardian)).map(({ part }) => part);
     return new ResponseMemory({ own, parts, maxTexts: MAX_TEXTS });
   }
@@ -40,10 +48,22 @@ class KeyMemory {
 /** An operation takes its key from the state once, so its requests share one memory. */
 const keyMemories = new WeakMap<DeviceOwnerKey, Promise<KeyMemory>>();
 
-export function keyMemoryOf(context: ClientContext, owner: DeviceOwnerKey): Promise<KeyMemory> {
+function keyMemoryOf(context: ClientContext, owner: DeviceOwnerKey): Promise<KeyMemory> {
   const memory = keyMemories.get(owner) ?? readState(context).then((state) => new KeyMemory(state, owner.stored.key));
   keyMemories.set(owner, memory);
   return memory;
+}
+
+/** @param only - as in the request. A limited one names no statement of other backups, and its response is not stored */
+export async function memoryFor(
+  context: ClientContext,
+  owner: DeviceOwnerKey,
+  guardian: number,
+  only: string | undefined,
+): Promise<ResponseMemory> {
+  if (only === 'claims') return memoryOf(context, JSON.stringify([owner.stored.key, guardian, only]));
+  const memory = await keyMemoryOf(context, owner);
+  return only === undefined ? memory.of(guardian) : memory.ofBackup(guardian, only);
 }
 
 /** Stores the last responses of these guardians, each part once. It writes only if they have changed. */

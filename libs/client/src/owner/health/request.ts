@@ -17,7 +17,7 @@ import {
   type RequestOptions,
 } from '../../core/index.js';
 import type { DeviceOwnerKey } from '../owner-key.js';
-import { keyMemoryOf } from './remembered.js';
+import { memoryFor } from './remembered.js';
 
 /** What a check-up request may carry: signed, a push endpoint or mail code; beside it, further questions. */
 interface CheckUpExtras extends Pick<Body<'check-up-request'>, 'push' | 'mailCode'> {
@@ -25,6 +25,8 @@ interface CheckUpExtras extends Pick<Body<'check-up-request'>, 'push' | 'mailCod
   readonly policiesOf?: PoliciesRequest;
   readonly pendingOf?: BackupId;
   readonly withNames?: true;
+  /** Asks about one backup without its claims, or about the claims alone. Guardians may report more. */
+  readonly only?: BackupId | 'claims';
 }
 
 /** Signs a check-up request for one guardian, so that it cannot be replayed, and sends it. */
@@ -34,7 +36,7 @@ export function sendCheckUp(
   owner: DeviceOwnerKey,
   guardian: GuardianApi,
   options: RequestOptions,
-  { missing, policiesOf, pendingOf, withNames, ...signed }: CheckUpExtras = {},
+  { missing, policiesOf, pendingOf, withNames, only, ...signed }: CheckUpExtras = {},
 ) {
   const { config } = federation;
   return sendDated(context, federation, { index: guardian.index, mayUseOwnTime: true }, async (issuedAt) => {
@@ -53,7 +55,7 @@ export function sendCheckUp(
       },
       owner.key,
     );
-    const memory = (await keyMemoryOf(context, owner)).of(guardian.index);
+    const memory = await memoryFor(context, owner, guardian.index, only);
     const response = await guardian.checkUp(
       {
         request,
@@ -62,6 +64,7 @@ export function sendCheckUp(
         ...(policiesOf && { policiesOf }),
         ...(pendingOf && { pendingOf }),
         ...(withNames && { withNames }),
+        ...(only && { only }),
       },
       { ...options, memory },
     );

@@ -9,7 +9,7 @@ import {
   type FederationId,
   type IdentityInput,
 } from '@wardkeep/protocol/internal';
-import { InputError, readState, type ClientContext } from '../../core/index.js';
+import { InputError, readState, type ClientContext, type StoredBackup } from '../../core/index.js';
 import { withPendingPolicy } from '../acts/pending-acts.js';
 import type { PolicyChange } from '../change-policy.js';
 import { previewPolicyChange } from '../changes/checked-policy.js';
@@ -19,7 +19,7 @@ import { nameExecutors, type ExecutorInput } from '../name-executors.js';
 import { openOwnBackup } from '../owner-statement.js';
 import { openPolicy } from '../read-policy.js';
 import { isUnopenedWill } from '../unopened-will.js';
-import { beneficiariesOf, beneficiaryEffects, type BeneficiaryEffects } from './beneficiary-effects.js';
+import { beneficiariesOf, beneficiaryEffects, type BeneficiaryEffects, type LeftItem } from './beneficiary-effects.js';
 import { fetchItem, fetchOtherItems, readUnfinishedItems } from './left-items.js';
 import { isAmong } from './same-person.js';
 import { federationTime } from '../../core/clock-correction.js';
@@ -64,9 +64,18 @@ export function requireDistinct(people: readonly IdentityInput[], now: number): 
  * @throws InputError INPUT_INVALID if the people do not fit the present list, or if too few would remain to claim together
  * @throws InputError NOT_JOINED, NOT_ENROLLED, CONDITIONS_UNCONFIRMED; ProtocolError as `normalizeIdentity`
  */
-export async function previewBeneficiaryChange(
+export function previewBeneficiaryChange(
   context: ClientContext,
   request: BeneficiaryChange,
+): Promise<BeneficiaryPreview> {
+  return previewAmong(context, request, (stored) => fetchOtherItems(context, stored));
+}
+
+/** As {@link previewBeneficiaryChange}, with the other items that its effects may name. */
+export async function previewAmong(
+  context: ClientContext,
+  request: BeneficiaryChange,
+  listOthers: (own: StoredBackup) => Promise<readonly LeftItem[]>,
 ): Promise<BeneficiaryPreview> {
   await cryptoReady();
   const { backupId, add: asked = [], remove = [] } = request;
@@ -111,7 +120,7 @@ export async function previewBeneficiaryChange(
     effects: beneficiaryEffects(
       [{ ...item, policy: applied }],
       wanted,
-      await fetchOtherItems(context, stored),
+      await listOthers(stored),
       now,
       await readUnfinishedItems(context, stored),
     ),

@@ -1,4 +1,5 @@
 /** Tells one person's items from the others on a device, which may be a spouse's or under a former name. */
+import { memoize } from '@wardkeep/crypto/internal';
 import {
   identityInputOf,
   isProtocolError,
@@ -13,13 +14,16 @@ export type ItemNames = Pick<StoredBackup, 'identity' | 'newIdentity'>;
 
 type Name = IdentityInput | ItemNames['identity'] | null;
 
+/** Each of her items is compared with each other, and they nearly all have one name. */
+const normalizeOnce = memoize((key) => normalizeIdentity(...(JSON.parse(key) as [IdentityInput, number])), 16);
+const canonicalOf = (name: NonNullable<Name>, now: number): string =>
+  normalizeOnce(JSON.stringify([identityInputOf(name), now])).canonical;
+
 /** Compares identities as guardians do. False if either is unknown or invalid. */
 export function isSamePerson(a: Name, b: Name, now: number): boolean {
   if (!a || !b) return false;
   try {
-    return (
-      normalizeIdentity(identityInputOf(a), now).canonical === normalizeIdentity(identityInputOf(b), now).canonical
-    );
+    return canonicalOf(a, now) === canonicalOf(b, now);
   } catch (error) {
     if (isProtocolError(error)) return false;
     throw error;

@@ -35,6 +35,8 @@ export interface UnfinishedChange {
 
 interface Item extends StoredBackup {
   readonly address: string | null;
+  /** When its policy was signed. */
+  readonly signedAt: number;
   readonly hasSideKey: boolean;
   readonly heirs: readonly IdentityInput[];
   /** The heirs once a pending change is confirmed. */
@@ -93,6 +95,7 @@ async function readItem(state: DeviceState, stored: StoredBackup): Promise<Item>
   return {
     ...stored,
     address,
+    signedAt: parseEnvelopeOf(stored.policy, 'policy').body.issuedAt,
     hasSideKey: hasSideKey(state, stored),
     heirs,
     nextHeirs: next === stored ? heirs : await heirsOf(next),
@@ -131,9 +134,8 @@ const isPhraseKnownToFormerHeir = ({ formerHeirs = [], heirs }: Item, now: numbe
 /** An item without any address has its own warning. One that may be a spouse's is left alone. */
 function findOtherAddress(item: Item, hers: readonly Item[], now: number): Item | undefined {
   const isShared = ({ address, keptMail }: Item): boolean => address !== null && address !== keptMail;
-  const signedAt = ({ policy }: Item): number => parseEnvelopeOf(policy, 'policy').body.issuedAt;
   const [newest] = hers
     .filter((other) => isShared(other) && haveSameOwner(item, other, now))
-    .sort((a, b) => Number(a.hasSideKey) - Number(b.hasSideKey) || signedAt(b) - signedAt(a));
+    .sort((a, b) => Number(a.hasSideKey) - Number(b.hasSideKey) || b.signedAt - a.signedAt);
   return isShared(item) && newest?.address !== item.address ? newest : undefined;
 }
