@@ -4,13 +4,16 @@ import { LogService } from '../log/log.service.js';
 import { PeerClient } from '../peers/peer.client.js';
 import { PeerStatusService } from '../peers/peer-status.service.js';
 import { PeerRepository } from '../peers/peer.repository.js';
+import { PeerHoldingsService } from './peer-holdings.service.js';
 import { RejectionPolicy } from './rejections.js';
 import { type SharedEntry, SharedStatementService } from './shared-statement.service.js';
 
 const OFFERED_AT_ONCE = 1000;
 const PUSHED_AT_ONCE = 256;
-/** Up to this many of the node's own statements skip the offer. No peer has them yet, so that saves a round trip. */
-const MAX_WITHOUT_OFFER = 8;
+/** A peer lacks this node's own statements, so a short run with one of them needs a push anyway, and skips the offer. */
+const MAX_WITHOUT_OFFER = 12;
+/** Bytes of others' statements in such a run, which the peer may have already: half a second on a slow line. */
+const MAX_UNASKED_BYTES = 8192;
 const PUSH_TIMEOUT_MS = 60_000;
 
 /** A statement cannot be accepted yet. Later statements wait too, to preserve log order. */
@@ -20,6 +23,14 @@ export class PeerNotReadyError extends Error {
   constructor(readonly code: string) {
     super(`statements cannot be accepted yet: ${code}`);
   }
+}
+
+/** Whether asking the peer first can save a request or much data. */
+function needsOffer(entries: readonly SharedEntry[]): boolean {
+  if (entries.length > MAX_WITHOUT_OFFER) return true;
+  const others = entries.filter(({ isOwn }) => !isOwn);
+  if (others.length === 0) return false;
+  return others.length === entries.length || others.reduce((sum, { bytes }) => sum + bytes, 0) > MAX_UNASKED_BYTES;
 }
 
 /** Pushes this node's log to peers: offers ids in log order, then sends the statements that the peer lacks. */
@@ -33,6 +44,7 @@ export class PushService {
     private readonly known: PeerRepository,
     private readonly peers: PeerClient,
     private readonly status: PeerStatusService,
+    private readonly holdings: PeerHoldingsService,
     @Inject(LOG) private readonly log: Log,
   ) {}
 
@@ -50,15 +62,16 @@ export class PushService {
       if (this.status.isUnreachable(peer)) await this.peers.safeCall(peer, 'offer', { ids: [] }, { signal });
       const entries = await this.shared.listEntries(pushed, size, peer, OFFERED_AT_ONCE);
       const isAll = entries.length < OFFERED_AT_ONCE;
-      const wanted = await this.#wanted(peer, entries, signal);
+      const unheard = entries.filter(({ id }) => !this.holdings.holds(peer, id));
+      const wanted = needsOffer(unheard) ? await this.#offer(peer, unheard, signal) : unheard;
       await this.#send(peer, wanted, signal, (at) => this.known.moveCursor(peer, 'pushed', pushed, at));
       const last = entries.at(-1);
       await this.known.moveCursor(peer, 'pushed', pushed, isAll || last === undefined ? size : last.logIndex + 1);
     }
   }
 
-  async #wanted(peer: number, entries: readonly SharedEntry[], signal: AbortSignal): Promise<readonly SharedEntry[]> {
-    if (entries.length <= MAX_WITHOUT_OFFER && entries.every(({ isOwn }) => isOwn)) return entries;
+  /** @returns The entries that the peer lacks. */
+  async #offer(peer: number, entries: readonly SharedEntry[], signal: AbortSignal): Promise<readonly SharedEntry[]> {
     const ids = entries.map(({ id }) => id);
     const response = await this.peers.call(peer, 'offer', { ids }, { signal });
     const wanted = new Set<string>(response.wanted);

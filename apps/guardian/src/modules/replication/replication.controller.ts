@@ -16,6 +16,7 @@ import { StatementRepository } from '../statements/statement.repository.js';
 import { BackupCountService } from './backup-count.service.js';
 import { CopyReportService } from './copy-report.service.js';
 import { IdleRhythmService } from './idle-rhythm.service.js';
+import { PeerHoldingsService } from './peer-holdings.service.js';
 import { SharedStatementService } from './shared-statement.service.js';
 import { type IntakeResult, StatementIntakeService } from './statement-intake.service.js';
 
@@ -31,10 +32,12 @@ export class ReplicationController {
     private readonly backupCounts: BackupCountService,
     private readonly copyReports: CopyReportService,
     private readonly rhythm: IdleRhythmService,
+    private readonly holdings: PeerHoldingsService,
   ) {}
 
   @Route(PEER_API.offer)
-  async offer(@Body() { ids }: z.infer<typeof offerBody>): Promise<{ wanted: string[] }> {
+  async offer(@Caller() caller: PeerCaller, @Body() { ids }: z.infer<typeof offerBody>): Promise<{ wanted: string[] }> {
+    this.holdings.note(caller.index, ids);
     const known = await this.statements.findKnown(this.db, ids);
     return { wanted: ids.filter((id) => !known.has(id)) };
   }
@@ -47,6 +50,10 @@ export class ReplicationController {
     const results: IntakeResult[] = [];
     // Sequential, because a statement may refer to the one before it.
     for (const wire of statements) results.push(await this.intake.take(wire, caller.index));
+    this.holdings.note(
+      caller.index,
+      results.flatMap(({ id, accepted }) => (accepted ? [id] : [])),
+    );
     return { results };
   }
 

@@ -26,6 +26,7 @@ import { PeerClient } from '../peers/peer.client.js';
 import { signPeerHeader } from '../peers/peer-header.js';
 import { PeerStatusService } from '../peers/peer-status.service.js';
 import { StatementRepository } from '../statements/statement.repository.js';
+import { PeerHoldingsService } from './peer-holdings.service.js';
 import { PushService } from './push.service.js';
 import { PullService } from './pull.service.js';
 import { SharedStatementService } from './shared-statement.service.js';
@@ -63,6 +64,19 @@ describe.each(EPOCHS)('in epoch $epoch', ({ epoch, last, start }) => {
       expect(new Set(ids).size).toBe(ids.length);
       expect(entries.map(({ index }: { index: number }) => index)).toEqual(ids.map((_: string, at: number) => at));
       expect((await third.admin('GET', '/log/equivocations')).equivocations).toEqual([]);
+    });
+
+    it('is known to be held by the peer that pushed it, and by no peer that is down', async () => {
+      await third.stop();
+      const inviteId = await invite(first);
+      const holdings = second.get(PeerHoldingsService);
+      await reaches(second, inviteId);
+      const { id } = (await second.get(StatementRepository).list(second.get(Database), {}, ['invite'])).at(-1)!;
+      await eventually(() => holdings.holds(1, id));
+      expect(holdings.holds(last, id)).toBe(false);
+      await third.start();
+      await reaches(third, inviteId);
+      for (const node of federation.nodes) await eventually(() => isActing(node));
     });
 
     it('is marked as relayed by every node but its origin', async () => {

@@ -5,6 +5,7 @@ import { CopyReportService } from './copy-report.service.js';
 import { IdleRhythmService } from './idle-rhythm.service.js';
 import { ParkedStatementRepository } from './parked-statement.repository.js';
 import { ParkedStatementService } from './parked-statement.service.js';
+import { PeerHoldingsService } from './peer-holdings.service.js';
 import { PullService } from './pull.service.js';
 import { PushService } from './push.service.js';
 import { SharedStatementService } from './shared-statement.service.js';
@@ -31,6 +32,7 @@ const EXPORTED = [
     ...EXPORTED,
     ParkedStatementRepository,
     IdleRhythmService,
+    PeerHoldingsService,
     PushService,
     SharedStatementService,
     ReplicationHorizonService,

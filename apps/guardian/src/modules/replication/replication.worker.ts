@@ -24,6 +24,8 @@ import { ReplicationLeaseService } from './replication-lease.service.js';
 /** Delay between appending non-urgent statements to the log and pushing them. */
 const DEBOUNCE_MS = 400;
 const BULK_FACTOR = 10;
+/** Of two guardians, the lower index pushes after this part of the delay. Its offer then spares the other one's. */
+const HEAD_START = 0.6;
 /** Interval at which the database is polled for changes made by this guardian's other processes. */
 const POLL_MS = 1000;
 /** SQLite admits no other process, so there the poll only repeats a reload that has failed. */
@@ -40,6 +42,7 @@ export class ReplicationWorker implements OnApplicationBootstrap {
   readonly #tasks = new Map<number, PeerTasks>();
   readonly #watch: RepeatingTask;
   #seenSize = 0;
+  #ownIndex = 0;
   #membership: Membership | undefined;
 
   constructor(
@@ -88,6 +91,7 @@ export class ReplicationWorker implements OnApplicationBootstrap {
   #follow(membership: Membership): void {
     this.#membership = membership;
     const self = this.federation.ownPosition(membership);
+    this.#ownIndex = self.index;
     const others = membership.members.map(({ guardian }) => guardian).filter(({ index }) => index !== self.index);
     for (const [index, tasks] of this.#tasks) {
       if (!others.some((guardian) => guardian.index === index)) this.#end(index, tasks);
@@ -113,7 +117,7 @@ export class ReplicationWorker implements OnApplicationBootstrap {
     // A signer pushes to n nodes, but n nodes relay the statements of n signers to n nodes, hence the cube.
     const relayed = DEBOUNCE_MS * slowdown ** 3;
     const withinMs = { 'at-once': 0, soon: DEBOUNCE_MS * slowdown, relayed, bulk: BULK_FACTOR * relayed }[priority];
-    for (const { push } of this.#tasks.values()) push.poke(withinMs);
+    for (const [index, { push }] of this.#tasks) push.poke(index > this.#ownIndex ? HEAD_START * withinMs : withinMs);
   }
 
   #returned(index: number): void {

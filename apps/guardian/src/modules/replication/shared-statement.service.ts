@@ -18,6 +18,8 @@ export interface SharedEntry {
   readonly logIndex: number;
   /** Whether this node signed it itself. */
   readonly isOwn: boolean;
+  /** Its size with attachments. */
+  readonly bytes: number;
 }
 
 interface SharedStatement {
@@ -66,7 +68,12 @@ export class SharedStatementService {
   /** Lists entries from log index `from` up to `size`, except those that came from the recipient `peer`. */
   async listEntries(from: number, size: number, peer: number, limit: number): Promise<SharedEntry[]> {
     const rows = await this.statements.listShared(this.db, from, size, peer, limit);
-    return rows.map(({ id, log_index: logIndex, origin }) => ({ id, logIndex, isOwn: origin === 'self' }));
+    return rows.map(({ id, log_index: logIndex, origin, bytes }) => ({
+      id,
+      logIndex,
+      bytes,
+      isOwn: origin === 'self',
+    }));
   }
 
   /** Loads the longest prefix of the entries that fits in one request, at least one statement. */

@@ -133,7 +133,14 @@ export const queries = {
       .where('type', 'in', types)
       .groupBy('type'),
   shared: precompile((from: number, size: number, exceptOrigins: readonly string[], limit: number) =>
-    sharedBetween(from, size, limit).select(['id', 'log_index', 'origin']).where('origin', 'not in', exceptOrigins),
+    sharedBetween(from, size, limit)
+      .select([
+        'id',
+        'log_index',
+        'origin',
+        sql<number>`octet_length(text) + coalesce(octet_length(attachments), 0)`.as('bytes'),
+      ])
+      .where('origin', 'not in', exceptOrigins),
   ),
   sharedPage: precompile((from: number, size: number, limit: number, types: Types | null) => {
     const query = sharedBetween(from, size, limit).select(['log_index', 'text', 'attachments', 'origin']);
@@ -155,6 +162,7 @@ export const queries = {
       .orderBy('seq')
       .limit(limit),
   ),
+  known: precompile((ids: readonly string[]) => kysely.selectFrom('statements').select('id').where('id', 'in', ids)),
   text: precompile((id: string) => kysely.selectFrom('statements').select('text').where('id', '=', id)),
   attached: precompile((id: string, type: StatementType | undefined) =>
     selectRows('statements', ATTACHED).where(matches({ id }, type)),

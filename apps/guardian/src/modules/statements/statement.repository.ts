@@ -15,9 +15,9 @@ const SUBJECT = { type: 'text', claim_id: 'text?' } as const;
 /** Maximum number of changes reported to the admin app at once. */
 const MAX_SUBJECTS = 500;
 const ID = { id: 'text' } as const;
-const SHARED = { id: 'text', log_index: 'integer', origin: 'text' } as const;
+const SHARED = { id: 'text', log_index: 'integer', origin: 'text', bytes: 'integer' } as const;
 const WIRE = { log_index: 'integer', text: 'text', attachments: 'text?', origin: 'text' } as const;
-/** A shared statement's index in this node's log, and where it came from. */
+/** A shared statement's index in this node's log, where it came from, and its size. */
 type SharedRow = RowOf<typeof SHARED>;
 /** A logged statement with the JSON of its attachments. */
 export type WireRow = RowOf<typeof WIRE>;
@@ -151,8 +151,12 @@ export class StatementRepository {
   }
 
   async findKnown(reader: Reads, ids: readonly string[]): Promise<ReadonlySet<string>> {
-    const rows = await reader.all(kysely.selectFrom('statements').select('id').where('id', 'in', ids));
+    const rows = await reader.all(queries.known(ids));
     return new Set(rows.map((row) => row.id));
+  }
+
+  has(reader: Reads, id: string): Promise<boolean> {
+    return reader.exists(queries.known([id]));
   }
 
   /** Shared statements with a log index in [from, size), except those that came from one peer. */

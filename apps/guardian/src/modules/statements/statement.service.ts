@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { lruCache } from '@wardkeep/crypto/internal';
 import {
   parseEnvelope,
   type PeerStatement,
@@ -14,6 +15,9 @@ import { statementProblem } from './statement-problems.js';
 import { StatementRegistryService } from './statement-registry.service.js';
 import { StatementRepository } from './statement.repository.js';
 import { type StatementEntry, StatementStoreService } from './statement-store.service.js';
+
+/** Every peer sends a statement again within seconds, in a push or in its response to a pull. */
+const RECENT_STATEMENTS = 64;
 
 interface AcceptOptions {
   readonly alongside?: ((tx: Tx) => Promise<void>) | undefined;
@@ -31,6 +35,9 @@ export interface VerifiedEntry extends Omit<StatementEntry, 'shared' | 'urgent'>
 /** The only intake of statements, this node's own included. Every route ends in `storeAndApply`. */
 @Injectable()
 export class StatementService {
+  /** Ids by envelope, which spare the parsing of a duplicate. The database still says whether it is one. */
+  readonly #recentIds = lruCache<string, ParsedStatement['id']>(RECENT_STATEMENTS);
+
   constructor(
     private readonly db: Database,
     private readonly clock: Clock,
@@ -38,7 +45,9 @@ export class StatementService {
     private readonly statements: StatementRepository,
     private readonly registry: StatementRegistryService,
     private readonly bounds: StatementBoundsService,
-  ) {}
+  ) {
+    store.onNew(({ text, id }) => this.#recentIds.set(text, id));
+  }
 
   /**
    * Accepts a statement. Idempotent: a duplicate succeeds without being applied again.
@@ -47,6 +56,8 @@ export class StatementService {
    * @throws ProtocolError or ProblemError if it is rejected. Nothing is stored then.
    */
   async accept(wire: PeerStatement, origin: StatementOrigin, notBefore?: number): Promise<Acceptance> {
+    const id = this.#recentIds.get(wire.text);
+    if (id !== undefined && (await this.statements.has(this.db, id))) return { id, outcome: 'known' };
     return this.acceptUnknown(parseEnvelope(wire.text), wire, origin, notBefore);
   }
 
@@ -104,7 +115,7 @@ export class StatementService {
     origin: StatementOrigin,
     notBefore?: number,
   ): Promise<Acceptance> {
-    const isKnown = async (): Promise<boolean> => (await this.statements.findText(this.db, parsed.id)) !== null;
+    const isKnown = (): Promise<boolean> => this.statements.has(this.db, parsed.id);
     try {
       if (!(await isKnown())) return await this.acceptParsed(parsed, wire, origin, { notBefore });
     } catch (error) {
