@@ -5,7 +5,7 @@ import { useTranslation } from 'react-i18next';
 import { Link, NavLink } from 'react-router';
 import { useAdminQuery, useConditions, useFederation } from '../api/queries.js';
 import { useCaseNotices } from '../modules/cases/case-notices.js';
-import { CASES_EVERY_MS } from '../modules/cases/use-cases.js';
+import { useTodoCases } from '../modules/cases/use-cases.js';
 import { useOwnerCalls } from '../modules/cases/use-owner-calls.js';
 import { hasLeft, isOutOfService } from '../modules/federation/find-self.js';
 import { listProblems } from '../modules/monitoring/problems.js';
@@ -74,11 +74,7 @@ export function Navigation(props: { readonly isOpen: boolean; readonly role: Ope
   const { t } = useTranslation();
   const status = useFederation().data;
   const isSealed = status?.sealed === true;
-  const todo = useAdminQuery('cases', {
-    query: { status: 'todo', limit: 10 },
-    everyMs: CASES_EVERY_MS,
-    isWanted: isSealed,
-  }).data;
+  const todo = useTodoCases().data;
   useCaseNotices(todo);
   const calls = useOwnerCalls().data?.calls;
   const { federation, founding } = useAttention(props.role);

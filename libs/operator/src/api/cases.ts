@@ -123,6 +123,8 @@ export const casesResponse = z.object({
   unadmitted: z.int(),
   /** The number of cases in each of the inbox's groups, regardless of the filter. */
   groups: z.record(z.enum(CASE_GROUPS), z.int()),
+  /** The ids in `GET /admin/v1/owner-calls`, so that a page need not poll it. Only with `todo`, and not for viewers. */
+  callIds: z.array(z.string()).optional(),
 });
 export type CasesResponse = ReadonlyView<z.infer<typeof casesResponse>>;
 

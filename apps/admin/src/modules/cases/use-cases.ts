@@ -3,6 +3,7 @@ import {
   keepPreviousData,
   useInfiniteQuery,
   type UseInfiniteQueryResult,
+  type UseQueryResult,
 } from '@tanstack/react-query';
 import {
   type CaseGroup,
@@ -12,6 +13,7 @@ import {
   isInCaseGroup,
 } from '@wardkeep/operator';
 import { isClosedStatus } from '@wardkeep/protocol/internal';
+import { useAdminQuery, useFederation } from '../../api/queries.js';
 import { call } from '../../api/request.js';
 
 /** The node's maximum page size. */
@@ -68,4 +70,10 @@ export function useCases(name: FilterName): UseInfiniteQueryResult<InfiniteData<
       return last === undefined || cases.length < PAGE ? undefined : { before: last.openedAt, beforeId: last.claimId };
     },
   });
+}
+
+/** The newest cases that wait for this guardian, with the inbox's counts. */
+export function useTodoCases(): UseQueryResult<CasesResponse> {
+  const isWanted = useFederation().data?.sealed === true;
+  return useAdminQuery('cases', { query: { status: 'todo', limit: 10 }, everyMs: CASES_EVERY_MS, isWanted });
 }

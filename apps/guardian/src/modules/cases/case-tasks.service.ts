@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { sha256, utf8 } from '@wardkeep/crypto/internal';
+import { lruCache, sha256, utf8 } from '@wardkeep/crypto/internal';
 import {
   type CaseGroup,
   type CaseProgress,
@@ -13,6 +13,7 @@ import { cutoffOf, findForgottenAt, type Membership } from '@wardkeep/protocol/i
 import { Clock } from '../../platform/clock/clock.js';
 import { Database, type Tx } from '../../platform/database/index.js';
 import { NonceRepository } from '../../platform/nonces/nonce.repository.js';
+import type { ClaimRow } from '../claims/claim.repository.js';
 import type { ClaimSnapshot } from '../claims/status/claim-snapshot.js';
 import { ClaimStatusService } from '../claims/status/claim-status.service.js';
 import { FederationService } from '../membership/federation.service.js';
@@ -21,6 +22,8 @@ import { type ActiveClaim, ClaimCountsRepository } from './claim-counts.reposito
 
 /** How long a task is remembered as announced: twice as long as an undecided claim lives. */
 const ANNOUNCED_MS = 366 * 86_400_000;
+/** Bounds the memory of one {@link ClaimReader}. */
+const MAX_SHARED_CLAIMS = 500;
 
 export interface WaitingTask {
   readonly claimId: string;
@@ -28,6 +31,12 @@ export interface WaitingTask {
   /** The same for as long as this task waits, and different for every other task. */
   readonly key: string;
 }
+
+/** Derives each claim once for all lists of one request or background run. Never use it to decide. */
+export type ClaimReader = (claimId: string, row?: ClaimRow) => Promise<ClaimSnapshot>;
+
+/** Lists the ids of the owners' calls that wait; undefined if that failed. */
+type CallSource = (read: ClaimReader) => Promise<string[] | undefined>;
 
 interface ActiveCase extends Omit<CaseProgress, 'waitEndsAt'> {
   readonly claim: ActiveClaim;
@@ -38,6 +47,7 @@ interface ActiveCase extends Omit<CaseProgress, 'waitEndsAt'> {
 export class CaseTasksService {
   /** Keys that this process has seen marked. It only saves writes; the database decides. */
   #announced: ReadonlySet<string> = new Set();
+  #calls: CallSource | undefined;
 
   constructor(
     private readonly db: Database,
@@ -49,6 +59,27 @@ export class CaseTasksService {
     private readonly nonces: NonceRepository,
   ) {}
 
+  registerCalls(source: CallSource): void {
+    this.#calls = source;
+  }
+
+  async listCalls(read: ClaimReader): Promise<string[] | undefined> {
+    return this.#calls?.(read);
+  }
+
+  newReader(): ClaimReader {
+    const derived = lruCache<string, ClaimSnapshot>(MAX_SHARED_CLAIMS);
+    return async (claimId, row) => {
+      const snapshot =
+        derived.get(claimId) ??
+        (await (row === undefined
+          ? this.claimStatus.get(this.db, claimId)
+          : this.claimStatus.snapshotOf(this.db, row)));
+      derived.set(claimId, snapshot);
+      return snapshot;
+    };
+  }
+
   /** @returns Undefined if this guardian has left the federation. */
   findOwnIndex(membership: Membership): number | undefined {
     return this.federation.findSelf(membership.current)?.index;
@@ -59,8 +90,8 @@ export class CaseTasksService {
   }
 
   /** Returns the inbox's counts, and one page of the ids of cases with a task, newest first. */
-  async overview({ before = Infinity, beforeId, limit }: CasesQuery) {
-    const active = await this.listActive();
+  async overview({ before = Infinity, beforeId, limit }: CasesQuery, read: ClaimReader) {
+    const active = await this.listActive(read);
     const count = (fits: (activeCase: ActiveCase) => boolean): number => active.filter(fits).length;
     const inGroup = (group: CaseGroup): number => count((activeCase) => isInCaseGroup(group, activeCase));
     const totals: Omit<CasesResponse, 'cases'> = {
@@ -88,11 +119,11 @@ export class CaseTasksService {
     return active.filter(({ admitted_at: admittedAt }) => admittedAt !== null).map(({ claim_id: id }) => id);
   }
 
-  async listWaiting(): Promise<readonly WaitingTask[]> {
+  async listWaiting(read = this.newReader()): Promise<readonly WaitingTask[]> {
     const membership = await this.federation.find();
     // Guardians have to sign again after a cutoff, so every task after it is a new one.
     const since = membership === null ? '' : occasionOf(membership);
-    return (await this.listActive()).flatMap(({ claim: { claim_id: claimId }, tasks }) =>
+    return (await this.listActive(read)).flatMap(({ claim: { claim_id: claimId }, tasks }) =>
       tasks.map(({ kind, occasion }) => ({ claimId, kind, key: [claimId, since, kind, occasion].join('/') })),
     );
   }
@@ -105,8 +136,9 @@ export class CaseTasksService {
    */
   async announce(
     notify: (tx: Tx, newKinds: readonly CaseTaskKind[]) => Promise<void>,
+    read = this.newReader(),
   ): Promise<readonly WaitingTask[]> {
-    const tasks = await this.listWaiting();
+    const tasks = await this.listWaiting(read);
     const unknown = tasks.filter(({ key }) => !this.#announced.has(key));
     const until = this.clock.now() + ANNOUNCED_MS;
     if (unknown.length > 0) {
@@ -122,7 +154,7 @@ export class CaseTasksService {
   }
 
   /** Anyone can open claims, so only those on which a guardian has acted cost more than their share of one query. */
-  private async listActive(): Promise<ActiveCase[]> {
+  private async listActive(read: ClaimReader): Promise<ActiveCase[]> {
     const membership = await this.federation.find();
     if (membership === null) return [];
     const self = this.federation.findSelf(membership.current);
@@ -134,7 +166,7 @@ export class CaseTasksService {
     const cases: ActiveCase[] = [];
     for (const claim of await this.counts.listActive(this.db, keys, allKeys, now)) {
       if (needsEvaluation(claim)) {
-        cases.push({ claim, ...(await this.progressOf(await this.claimStatus.get(this.db, claim.claim_id))) });
+        cases.push({ claim, ...(await this.progressOf(await read(claim.claim_id))) });
       } else if (now <= claim.expires_at) {
         const progress = undecidedProgress({
           kind: claim.kind,

@@ -45,9 +45,9 @@ export class CasesController {
   ) {}
 
   @Route(ADMIN_API.cases)
-  async list(@Query() query: CasesQuery): Promise<CasesResponse> {
+  async list(@Query() query: CasesQuery, @Operator() operator: OperatorCaller): Promise<CasesResponse> {
     await this.dates.refreshInbox();
-    return this.cases.list(query);
+    return this.cases.list(query, operator.role !== 'viewer');
   }
 
   @Route(ADMIN_API.case)

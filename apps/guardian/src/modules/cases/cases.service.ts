@@ -69,21 +69,27 @@ export class CasesService {
     private readonly settings: SettingsRepository,
   ) {}
 
-  /** Newest first. */
-  async list(query: CasesQuery): Promise<CasesResponse> {
-    const { todo, totals } = await this.tasks.overview(query);
+  /**
+   * Newest first.
+   *
+   * @param mayCall - Whether the operator may see the calls to owners, whose ids then come with the `todo` cases.
+   */
+  async list(query: CasesQuery, mayCall = false): Promise<CasesResponse> {
+    const read = this.tasks.newReader();
+    const { todo, totals } = await this.tasks.overview(query, read);
     const rows =
       query.status === 'todo'
         ? await Promise.all(todo.map((claimId) => this.claimStatus.getClaim(claimId)))
         : await this.claims.list(this.db, statusesOf(query.status), query);
     const summaries: CaseSummary[] = [];
     for (const row of rows) {
-      const snapshot = await this.claimStatus.snapshotOf(this.db, row);
+      const snapshot = await read(row.claim_id, row);
       const details = await this.identities.findDetails(row);
       const lastNote = await this.notes.findLast(row.claim_id);
       summaries.push({ ...(await this.summarize(snapshot, this.identityViewOf(details))), lastNote });
     }
-    return { cases: summaries, ...totals };
+    const callIds = mayCall && query.status === 'todo' ? await this.tasks.listCalls(read) : undefined;
+    return { cases: summaries, ...totals, ...(callIds && { callIds }) };
   }
 
   /** @throws ProblemError CLAIM_NOT_FOUND */

@@ -1,15 +1,17 @@
 // @tier ci
-import { afterEach, beforeEach, expect, it } from '@jest/globals';
+import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
 import { systemRng } from '@wardkeep/crypto/internal';
 import { buildPolicy, claimantMailTurns, EMPTY_PLAN, type SealedBackup } from '@wardkeep/protocol/internal';
 import { keyOf, textOf } from '../../../testing/claimants.fixture.js';
 import { describeOnBothEngines } from '../../../testing/databases.js';
 import { DAY } from '../../../testing/heirs.fixture.js';
 import { OWN_INDEX } from '../../../testing/node-under-test.js';
+import { CasesService } from '../../cases/cases.service.js';
 import { OwnerPauseService } from '../../claims/pause/owner-pause.service.js';
 import { idOf } from '../../claims/status/owner-node.fixture.js';
 import { type OwnerMail, startOwnerMail } from '../mail/owner-mail.fixture.js';
 import { NodeTaskRegistry } from '../tasks/node-task-registry.js';
+import { ChangeCallsService } from './change-calls.service.js';
 import { OwnerCallsService } from './owner-calls.service.js';
 
 const HERS = '+254712345678';
@@ -72,6 +74,31 @@ describeOnBothEngines('the task “Tell the owner”', (databases) => {
     const token = /#\/pause\/(\S+)$/.exec(call?.messages[0]?.text ?? '')?.[1] ?? '';
     await node.get(OwnerPauseService).pause(token);
     expect(await her.ada.daysLeft(built, wallet)).toBe(days + 7);
+  });
+
+  it('is named in the poll of the cases, which derives each claim once', async () => {
+    await approvedHere();
+    const ids = (await calls()).map(({ id }) => id);
+    expect(ids).toHaveLength(1);
+    const poll = (mayCall: boolean) => node.get(CasesService).list({ status: 'todo', limit: 10 }, mayCall);
+    await her.after();
+    const loads = jest.spyOn(node.standing, 'readRecord');
+    expect((await poll(true)).callIds).toEqual(ids);
+    expect(loads).toHaveBeenCalledTimes(1);
+    loads.mockRestore();
+
+    expect(await poll(false)).not.toHaveProperty('callIds');
+    await finishAll();
+    expect((await poll(true)).callIds).toEqual([]);
+  });
+
+  it('leaves the inbox open if the calls cannot be listed', async () => {
+    await approvedHere();
+    jest.spyOn(node.get(ChangeCallsService), 'list').mockRejectedValue(new Error('damaged'));
+    const inbox = await node.get(CasesService).list({ status: 'todo', limit: 10 }, true);
+    expect(inbox.counts.open).toBe(1);
+    expect(inbox).not.toHaveProperty('callIds');
+    await expect(calls()).rejects.toThrow('damaged');
   });
 
   it('says so if the backup has been opened before the guardian has written', async () => {

@@ -1,4 +1,4 @@
-import { Injectable } from '@nestjs/common';
+import { Inject, Injectable } from '@nestjs/common';
 import { decodeBase64url, encodeBase64url, utf8 } from '@wardkeep/crypto/internal';
 import { CALLED_CHANGES, type OwnerCall } from '@wardkeep/operator';
 import { type Membership, parseGuardianIndex } from '@wardkeep/protocol/internal';
@@ -7,14 +7,15 @@ import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
 import type { OperatorCaller } from '../../../platform/http/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
+import { LOG, type Log } from '../../../platform/logging/logger.js';
 import { NonceRepository } from '../../../platform/nonces/nonce.repository.js';
-import { CaseTasksService } from '../../cases/case-tasks.service.js';
+import { CaseTasksService, type ClaimReader } from '../../cases/case-tasks.service.js';
 import { identityView } from '../../cases/identity-view.js';
 import type { ClaimRow } from '../../claims/claim.repository.js';
 import { ClaimIdentityService } from '../../claims/identity/claim-identity.service.js';
 import { findClaimStop } from '../../claims/pause/claim-stop.js';
 import { PauseLinkService } from '../../claims/pause/pause-link.service.js';
-import { admittingGuardians, itemsOf } from '../../claims/status/claim-snapshot.js';
+import { admittingGuardians, type ClaimSnapshot, itemsOf } from '../../claims/status/claim-snapshot.js';
 import { ClaimStatusService } from '../../claims/status/claim-status.service.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { ClaimTopicService } from '../queue/claim-topic.service.js';
@@ -56,8 +57,16 @@ export class OwnerCallsService {
     private readonly pauseLinks: PauseLinkService,
     private readonly changeCalls: ChangeCallsService,
     tasks: NodeTaskRegistry,
+    @Inject(LOG) log: Log,
   ) {
-    tasks.register(async () => (await this.#listWaiting()).map(({ id }) => ({ kind: 'tell-owner', key: id })));
+    tasks.register(async (read) => (await this.#listIds(read)).map((key) => ({ kind: 'tell-owner', key })));
+    cases.registerCalls((read) =>
+      this.#listIds(read).catch((error: unknown) => {
+        // The inbox must still open. Without ids, the page asks for the calls itself and shows the error.
+        log.error({ err: error }, 'cannot list the calls to owners');
+        return undefined;
+      }),
+    );
   }
 
   async list(): Promise<OwnerCall[]> {
@@ -85,11 +94,16 @@ export class OwnerCallsService {
     });
   }
 
-  async #listWaiting(): Promise<Waiting[]> {
+  async #listIds(read: ClaimReader): Promise<string[]> {
+    return (await this.#listWaiting(read)).map(({ id }) => id);
+  }
+
+  async #listWaiting(read = this.cases.newReader()): Promise<Waiting[]> {
     const membership = await this.federation.find();
     if (membership === null || this.federation.findSelf(membership.current) === null) return [];
     const calls: Waiting[] = [];
-    for (const claimId of await this.cases.listAdmitted()) calls.push(...(await this.#aboutClaim(claimId, membership)));
+    for (const claimId of await this.cases.listAdmitted())
+      calls.push(...(await this.#aboutClaim(await read(claimId), membership)));
     const changes = await this.changeCalls.list();
     for (const key of new Set(changes.map(({ ownerKey }) => ownerKey)))
       calls.push(await this.#aboutChanges(changes.filter(({ ownerKey }) => ownerKey === key)));
@@ -97,9 +111,9 @@ export class OwnerCallsService {
   }
 
   /** An override undoes the veto that the first message asked for, so she is told again. */
-  async #aboutClaim(claimId: string, membership: Membership): Promise<Waiting[]> {
-    const snapshot = await this.claims.get(this.database, claimId);
+  async #aboutClaim(snapshot: ClaimSnapshot, membership: Membership): Promise<Waiting[]> {
     const { claim, facts, backups, wills } = snapshot;
+    const claimId = claim.claim_id;
     const isOwn = admittingGuardians(facts).has(parseGuardianIndex(this.federation.self(membership).index));
     if (!isOwn || (await findClaimStop(this.claims, snapshot, this.clock.now())) !== null) return [];
     const warned = await this.topics.listWarned(snapshot);

@@ -78,13 +78,14 @@ export class OperatorMailService implements OnApplicationBootstrap {
       await this.settings.save(tx, CURSOR, String(veto.last));
       await this.notify(tx, 'veto');
     });
+    const read = this.tasks.newReader();
     const inCases = await this.tasks.announce(async (tx, kinds) => {
       await this.notify(tx, reasonOf(kinds));
       // That message lists every task in cases, so their next reminder is due a day later.
       await this.settings.save(tx, NOTICES, JSON.stringify({ ...(await this.#findNotices(tx)), cases: undefined }));
-    });
+    }, read);
     const cases = inCases.length === 0 ? [] : [{ kind: 'cases', key: '' } as const];
-    const tasks = [...cases, ...(await this.nodeTasks.list())];
+    const tasks = [...cases, ...(await this.nodeTasks.list(read))];
     const known = await this.#findNotices(this.database);
     if (isDeepStrictEqual(planNotices(known, tasks, this.clock.now()).notices, known)) return;
     await this.database.write(async (tx) => {
