@@ -12,6 +12,7 @@ import { idle } from './idle/section.js';
 import { life } from './life/section.js';
 import { load, loadMaintenance } from './load/section.js';
 import { memory } from './memory/section.js';
+import { nodeCpu } from './node-cpu/section.js';
 import { wideReshare } from './reshare/section.js';
 import { slowGuardians } from './slow-line/between-guardians.js';
 import { slowLine } from './slow-line/section.js';
@@ -27,6 +28,7 @@ const GROUPS = new Map<Section, string>([
   [device, 'the same in a browser, in embedded engines and from Rust'],
   [hostile, 'the same while the federation is under attack'],
   [firstVisit, 'the app’s first screens and a whole enrolment at 400 kbit/s'],
+  [nodeCpu, 'a node’s CPU time and the user’s time, in turns with commit 8bf66c8f'],
   [throughput, 'the enrolments that one node commits in a second'],
   [load, 'rates and latency of one node, up to overload'],
   [loadMaintenance, 'check-ups and vetoes while a node writes a share file or reshares'],

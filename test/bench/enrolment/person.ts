@@ -19,6 +19,10 @@ const SALT_BYTES = 16;
 const HEARD_MS = 90_000;
 const PAPERS = { method: 'in-person', documents: ['passport'] } as const;
 
+const THIS_RELEASE = { enrol, join, joinAndEnrol, openClaim, recover, SecretBytes };
+/** What a person uses of one release's libraries. */
+export type Library = typeof THIS_RELEASE;
+
 /** Somebody who enrols a wallet seed and, on another device, recovers it. Each has an identity of their own. */
 export class Person {
   readonly identity: IdentityInput;
@@ -26,6 +30,7 @@ export class Person {
   constructor(
     private readonly federation: Pick<BenchFederation, 'nodes' | 'invite' | 'device'>,
     number: number,
+    private readonly library: Library = THIS_RELEASE,
   ) {
     // Letters only, as in a passport.
     const letters = [...String(number)].map((digit) => 'ABCDEFGHIJ'[Number(digit)]).join('');
@@ -35,14 +40,14 @@ export class Person {
   /** A device that has joined. */
   async joined(): Promise<{ readonly device: ClientContext; readonly config: SealedConfig }> {
     const device = this.federation.device();
-    const { config } = await join(device, this.federation.invite());
+    const { config } = await this.library.join(device, this.federation.invite());
     return { device, config };
   }
 
   /** Enrols the seed, all guardians present. */
   async enrol(device: ClientContext): Promise<void> {
-    const { missing } = await enrol(device, {
-      secrets: [secret()],
+    const { missing } = await this.library.enrol(device, {
+      secrets: [secret(this.library)],
       identity: this.identity,
       memorable: MEMORABLE,
     });
@@ -52,13 +57,13 @@ export class Person {
   /** What a wallet does at its first connection, with a device that knows nothing. */
   async joinAndEnrol(): Promise<void> {
     const device = this.federation.device();
-    await joinAndEnrol(device, this.federation.invite(), secret(), this.identity, MEMORABLE);
+    await this.library.joinAndEnrol(device, this.federation.invite(), secret(this.library), this.identity, MEMORABLE);
   }
 
   /** Opens a claim on a new device and has a quorum of guardians approve it. */
   async claim(): Promise<ClientContext> {
     const { device, config } = await this.joined();
-    const { claimId } = await openClaim(device, { identity: this.identity });
+    const { claimId } = await this.library.openClaim(device, { identity: this.identity });
     await this.approve(claimId, config.size.approvalThreshold);
     return device;
   }
@@ -83,7 +88,7 @@ export class Person {
    * @param afterwards - what a device does by default is to become the owner and rotate
    */
   async recover(device: ClientContext, afterwards: 'rotate' | 'nothing'): Promise<void> {
-    const { secrets, ownership } = await recover(device, { memorable: MEMORABLE, afterwards });
+    const { secrets, ownership } = await this.library.recover(device, { memorable: MEMORABLE, afterwards });
     const [found] = secrets;
     if (found === undefined || Buffer.from(found.bytes.reveal()).toString() !== SECRET) {
       throw new Error('what was recovered is not what was enrolled');
@@ -105,6 +110,6 @@ export async function argonOfMemorable(): Promise<void> {
 }
 
 /** The seed, as a wallet passes it. */
-export function secret() {
-  return { label: 'wallet', kind: 'bip39', bytes: SecretBytes.from(utf8(SECRET)) } as const;
+export function secret(library = THIS_RELEASE) {
+  return { label: 'wallet', kind: 'bip39', bytes: library.SecretBytes.from(utf8(SECRET)) } as const;
 }

@@ -31,14 +31,19 @@ export class BenchFederation {
     private readonly proposal: { readonly federationId: string; readonly configId: string },
   ) {}
 
-  /** @param guardians - how many; thresholds are the defaults, nobody has to wait, enrolment is open */
-  static async found(guardians: number): Promise<BenchFederation> {
+  /**
+   * @param guardians - how many; thresholds are the defaults, nobody has to wait, enrolment is open
+   * @param program - the guardian bundle of another checkout
+   */
+  static async found(guardians: number, program?: string): Promise<BenchFederation> {
     await cryptoReady();
     const world = new World();
     try {
       const names = Array.from({ length: guardians }, (_, at) => `Guardian ${String(at + 1)}`);
       const preloads = guardians > MOST_UNCROWDED ? [STRETCHED_TIMERS] : [];
-      const nodes = await inBatches(names, (name) => world.makeNode({ name, environment: ENVIRONMENT, preloads }));
+      const nodes = await inBatches(names, (name) =>
+        world.makeNode({ name, environment: ENVIRONMENT, preloads, program }),
+      );
       const plan = { name: 'Bench', policies: POLICIES };
       const isCeremony = guardians <= MOST_IN_CEREMONY;
       const sealed = isCeremony ? null : await sealOffline(nodes, plan);
