@@ -154,7 +154,7 @@ export function limitsPage(): string {
     '## HTTP',
     constantTable(HTTP),
     '## Request rates',
-    'Defaults per client address, which [`rateLimits`](configuration.md#rate-limits) overrides. A bucket that is not listed uses `default`.',
+    'Defaults per client address, or per [sender](../security/resource-limits.md#many-people-at-one-address) where the table says so, which [`rateLimits`](configuration.md#rate-limits) overrides. A bucket that is not listed uses `default`.',
     rateTable(),
     '## JSON bodies',
     constantTable(JSON_BODIES),

@@ -44,6 +44,7 @@ export const MODULES = Object.freeze([
   'notifications',
   'rehearsal',
   'relay',
+  'senders',
   'records',
   'reshare',
   'repair',

@@ -25,6 +25,7 @@ import { RehearsalModule } from './modules/rehearsal/rehearsal.module.js';
 import { ReleaseModule } from './modules/release/release.module.js';
 import { RecordsModule } from './modules/records/records.module.js';
 import { RelayModule } from './modules/relay/relay.module.js';
+import { SendersModule } from './modules/senders/senders.module.js';
 import { ReplicationModule } from './modules/replication/replication.module.js';
 import { ReshareModule } from './modules/reshare/reshare.module.js';
 import { SealModule, type SealParts } from './modules/seal/seal.module.js';
@@ -68,6 +69,7 @@ export class AppModule {
         ReleaseModule,
         CasesModule,
         RelayModule,
+        SendersModule,
         RecordsModule,
         ReshareModule,
         ShareFilesModule,

@@ -18,6 +18,7 @@ export * from './bech32m.js';
 export * from './bytes.js';
 export * from './checkpoint.js';
 export * from './derived-shards.js';
+export { hasSmallOrder } from './ed25519/strict.js';
 export * from './ed25519/types.js';
 export * from './electrum-seed.js';
 export * from './ton-seed.js';

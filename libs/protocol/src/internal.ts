@@ -27,6 +27,7 @@ export * from './api/routes/peer.js';
 export * from './api/routes/public.js';
 export * from './api/routes/request.js';
 export * from './api/routes/yearly-mail.js';
+export * from './api/sender-proof.js';
 export * from './api/signed-response.js';
 export * from './backups/backup-id.js';
 export * from './backups/build-policy.js';

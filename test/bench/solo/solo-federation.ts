@@ -11,7 +11,7 @@ import type { SimulatedGuardian } from './simulated-guardian.js';
 export const NODE_INDEX = 1;
 const PEER_INDEXES = [2, 3, 4, 5];
 /** Buckets of rate limits that would be what is measured. */
-const BUCKETS = ['default', 'claim', 'enrolment', 'statements', 'peer', 'ceremony'];
+const BUCKETS = ['default', 'lookup', 'claim', 'enrolment', 'statements', 'peer', 'ceremony'];
 const UNLIMITED = { perMinute: 1e9, burst: 1e6 };
 /** The harness's fault injection reads a file on every write to an outgoing socket, which includes each query to PostgreSQL. */
 const WITHOUT_FAULTS = { WARDKEEP_TEST_CUT_FILE: '', WARDKEEP_TEST_DIE_FILE: '' };

@@ -93,7 +93,7 @@ export function outsiderAttacks(siege: () => FederationUnderAttack): void {
   });
 
   it('rate-limits all spellings of one IP address together, and no other address', async () => {
-    const url = siege().urlOf(2, PUBLIC_API.federation.path);
+    const url = siege().urlOf(2, '/health/ready');
     const ask = async (address: string): Promise<number> =>
       (await new Outsider(address).send(url, { method: 'GET', contentType: null })).status;
     await siege().during(async () => {

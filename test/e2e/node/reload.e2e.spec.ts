@@ -69,7 +69,7 @@ describe('when a node reloads on SIGHUP', () => {
 
   it('applies reloadable settings of node.json, and logs those that need a restart', async () => {
     const config = JSON.parse(await readFile(file('node/node.json'), 'utf8')) as Record<string, unknown>;
-    const rateLimits = { default: { perMinute: 1, burst: 1 } };
+    const rateLimits = { lookup: { perMinute: 1, burst: 1 } };
     const next = { ...config, rateLimits, loopbackRateFactor: 1, contact: 'elsewhere' };
     await writeFile(file('node/node.json'), JSON.stringify(next));
     node.child.kill('SIGHUP');

@@ -46,6 +46,7 @@ export function progressOn(terminal: Terminal): ProgressLine {
     if (event.state === 'transferring')
       transferred = `${String(Math.floor((100 * event.doneBytes) / event.totalBytes))} % `;
     if (event.state === 'answered') marks.set(event.index, event.isBusy ? ' is busy' : MARKS[event.outcome]);
+    if (event.state === 'waiting') marks.set(event.index, ' has too many requests, waiting');
     if (event.state === 'renewing') marks.set(event.index, ' is resharing, waiting');
     draw(event.step, event.state === 'done' ? '\n' : '');
   };

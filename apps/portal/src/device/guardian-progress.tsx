@@ -27,7 +27,7 @@ function TransferProgress({ doneBytes, totalBytes }: NonNullable<Progress['trans
 /** The current step of an operation, and each guardian's response so far. */
 export function GuardianProgress({ progress, federation }: GuardianProgressProps): React.JSX.Element {
   const { t } = useTranslation();
-  const { step, answers, transfer } = progress;
+  const { step, answers, transfer, crowded = [] } = progress;
   const isRenewing = [...answers.values()].includes('renewing');
   return (
     <section className="ward-card" aria-label={t('progress.title')}>
@@ -57,9 +57,9 @@ export function GuardianProgress({ progress, federation }: GuardianProgressProps
           })}
         </ul>
       )}
-      {isRenewing ? (
+      {isRenewing || crowded.length > 0 ? (
         <Text size="sm" mt="sm" role="status">
-          {t('progress.renewing')}
+          {t(isRenewing ? 'progress.renewing' : 'progress.crowded')}
         </Text>
       ) : null}
       <Text size="sm" c="dimmed" mt="sm">

@@ -4,6 +4,12 @@ import { advance, NO_PROGRESS } from './progress.js';
 describe('when guardians are asked', () => {
   const begun = advance(NO_PROGRESS, { step: 'stage', state: 'begun' });
 
+  it.each([2, -1])('says that node %i is crowded until it responds, and gives it no other mark', (index) => {
+    const waiting = advance(begun, { step: 'stage', state: 'waiting', index, waitMs: 1000 });
+    expect([waiting.crowded, [...waiting.answers]]).toEqual([[index], []]);
+    expect(advance(waiting, { step: 'stage', state: 'answered', index, outcome: 'ok' }).crowded).toEqual([]);
+  });
+
   it('shows a guardian as renewing until it responds', () => {
     const renewing = advance(begun, { step: 'stage', state: 'renewing', index: 2 });
     expect([...renewing.answers]).toEqual([[2, 'renewing']]);

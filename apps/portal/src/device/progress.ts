@@ -6,6 +6,8 @@ export interface Progress {
   readonly step: ProgressStep | null;
   /** Outcomes of the current step by guardian index. Omits an invite's nodes, whose index is not known yet. */
   readonly answers: ReadonlyMap<number, Answer>;
+  /** The guardians who have too many requests and will be asked again, an invite's nodes included. */
+  readonly crowded?: readonly number[];
   /** Set while the current step sends or receives a large payload. */
   readonly transfer?: { readonly doneBytes: number; readonly totalBytes: number };
 }
@@ -31,9 +33,15 @@ export function advance(progress: Progress, event: ProgressEvent): Progress {
     return { step: event.step, answers: ASKING.has(event.step) ? new Map() : progress.answers };
   }
   if (event.state === 'transferring' && event.step === progress.step) return { ...progress, transfer: event };
-  if ('index' in event && event.index > 0 && event.step === progress.step) {
-    const answer = event.state === 'renewing' ? event.state : event.isBusy ? 'busy' : event.outcome;
-    return { ...progress, answers: new Map(progress.answers).set(event.index, answer) };
-  }
-  return progress;
+  if (!('index' in event)) return progress;
+  const next = withCrowded(progress, event.index, event.state === 'waiting');
+  if (event.index <= 0 || event.step !== progress.step || event.state === 'waiting') return next;
+  const answer = event.state === 'renewing' ? event.state : event.isBusy ? 'busy' : event.outcome;
+  return { ...next, answers: new Map(progress.answers).set(event.index, answer) };
+}
+
+function withCrowded(progress: Progress, index: number, isCrowded: boolean): Progress {
+  const { crowded = [] } = progress;
+  if (crowded.includes(index) === isCrowded) return progress;
+  return { ...progress, crowded: isCrowded ? [...crowded, index] : crowded.filter((each) => each !== index) };
 }

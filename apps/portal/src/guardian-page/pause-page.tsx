@@ -1,6 +1,12 @@
 import { Alert, Button, Text } from '@mantine/core';
 import { useMutation, useQuery } from '@tanstack/react-query';
-import { PAUSE_API, PAUSE_PATH, PAUSE_STATUS_PATH, type PauseResponse } from '@wardkeep/protocol/internal';
+import {
+  PAUSE_API,
+  PAUSE_PATH,
+  PAUSE_SCHEME,
+  PAUSE_STATUS_PATH,
+  type PauseResponse,
+} from '@wardkeep/protocol/internal';
 import { Page, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link, useParams } from 'react-router';
@@ -8,7 +14,7 @@ import { Waiting } from '../shell/waiting.js';
 
 /** Asks the guardian that mailed the link, which is the one at this address. */
 async function send(path: string, token: string): Promise<PauseResponse> {
-  const headers = { 'Content-Type': 'application/json' };
+  const headers = { 'Content-Type': 'application/json', Authorization: `${PAUSE_SCHEME} ${btoa(encodeURI(token))}` };
   const response = await fetch(`.${path}`, { method: 'POST', headers, body: JSON.stringify({ token }) });
   return PAUSE_API.pauseByLink.response.parse(await response.json());
 }

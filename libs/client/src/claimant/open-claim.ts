@@ -1,6 +1,8 @@
 /** Opens a claim. */
 import { cryptoReady, SecretBytes } from '@wardkeep/crypto/internal';
 import {
+  admissionDigestOf,
+  admissionKeyOf,
   buildClaim,
   parseEnvelopeOf,
   plainIdentity,
@@ -32,6 +34,7 @@ import {
   type StoredClaim,
   membershipForSealing,
 } from '../core/index.js';
+import { withUnstoredKey } from '../core/prove-sender.js';
 import { isProvenNotDone } from '../core/not-done.js';
 import { oneClaimAtATime } from '../core/one-at-a-time.js';
 import { describeAct } from '../owner/acts/pending-acts.js';
@@ -91,6 +94,13 @@ export function openClaim(context: ClientContext, input: OpenClaimInput): Promis
 
 async function openNewClaim(context: ClientContext, input: OpenClaimInput): Promise<ClaimOpened> {
   await cryptoReady();
+  const { admissionCode: code } = input;
+  if (code === undefined) return open(context, input);
+  const derive = () => admissionKeyOf(admissionDigestOf(findAdmissionCode(code)));
+  return open(withUnstoredKey(context, { kind: 'code', derive }), input);
+}
+
+async function open(context: ClientContext, input: OpenClaimInput): Promise<ClaimOpened> {
   const federation = await openForClaim(context, input.federationId);
   const documents = sealDocuments(context, input.evidence ?? []);
   requireDocumentLimit(documents.length);

@@ -116,13 +116,14 @@ describe('when guardians cannot be reached', () => {
   });
 
   it.each([
-    { busyMs: 20_000, retries: 2, kind: 'ok', withinMs: 30_000 },
-    { busyMs: Infinity, retries: 2, kind: 'unreachable', withinMs: 45_000 },
-    { busyMs: 500, retries: 0, kind: 'unreachable', withinMs: 0 },
-  ])('retries an overloaded guardian for a limited time: %j', async ({ busyMs, retries, kind, withinMs }) => {
+    { problemCode: 'OVERLOADED', busyMs: 20_000, retries: 2, kind: 'ok', withinMs: 30_000 },
+    { problemCode: 'RATE_LIMITED', busyMs: 100_000, retries: 2, kind: 'ok', withinMs: 110_000 },
+    { problemCode: 'OVERLOADED', busyMs: Infinity, retries: 2, kind: 'unreachable', withinMs: 130_000 },
+    { problemCode: 'RATE_LIMITED', busyMs: 500, retries: 0, kind: 'unreachable', withinMs: 0 },
+  ])('retries a crowded guardian for a limited time: %j', async ({ problemCode, busyMs, retries, kind, withinMs }) => {
     const { clock, run } = setUp();
     const start = clock.now();
-    const busy = { retryAfterMs: 1000, problemCode: 'OVERLOADED' };
+    const busy = { retryAfterMs: 1000, problemCode };
     const call = async (api: { index: number }) => {
       if (clock.now() - start < busyMs) throw new UnreachableError(api.index, 'GUARDIAN_BUSY', busy);
       return 1;
@@ -130,6 +131,23 @@ describe('when guardians cannot be reached', () => {
     const { outcomes } = await run(1, call, { retries, timeoutMs: 15_000, backoffMs: 250 });
     expect(outcomes).toMatchObject([{ kind }]);
     expect(clock.now() - start).toBeLessThanOrEqual(withinMs);
+  });
+
+  it('waits as long as a limit asks, even beyond the timeout, and reports the wait', async () => {
+    const events: ProgressEvent[] = [];
+    const { clock, run } = setUp({ onProgress: (event) => void events.push(event) });
+    const start = clock.now();
+    const limit = { retryAfterMs: 40_000, problemCode: 'RATE_LIMITED' };
+    const call = async (api: { index: number }) => {
+      if (clock.now() === start) throw new UnreachableError(api.index, 'GUARDIAN_BUSY', limit);
+      return clock.now() - start;
+    };
+    const { ok } = await run(1, call, { retries: 2, timeoutMs: 15_000 });
+    expect(ok[0]?.value).toBeGreaterThanOrEqual(40_000);
+    expect(events).toEqual([
+      { step: 'stage', state: 'waiting', index: 1, waitMs: ok[0]?.value },
+      { step: 'stage', state: 'answered', index: 1, outcome: 'ok' },
+    ]);
   });
 
   it.each([

@@ -5,7 +5,7 @@ import type { GuardianApi, RequestOptions } from './guardian-api.js';
 import { MovedError, UnreachableError } from './guardian-errors.js';
 import { outcomeOfError, type OkOutcome, type Outcome } from './outcome.js';
 import type { ProgressStep } from './progress.js';
-import { isBusyCode } from './passing-codes.js';
+import { isBusyCode, isCrowdedCode } from './passing-codes.js';
 import { transferTimeMs } from './stall-timer.js';
 import type { Transfer } from './transfer.js';
 
@@ -142,23 +142,26 @@ class FanOut<T> {
       if (outcome.kind !== 'unreachable' || this.#signal.aborted) return outcome;
       const { problemCode } = outcome.error;
       if (!this.#mayRetry(outcome.error, tried, this.#context.clock.now() - begun)) return outcome;
-      if (problemCode === 'FEDERATION_FROZEN')
-        reportProgress(this.#context, { step: this.#options.step, state: 'renewing', index: outcome.index });
+      const [about, waitMs] = [
+        { step: this.#options.step, index: outcome.index },
+        this.#backoffMs(tried, outcome.error),
+      ];
+      if (problemCode === 'FEDERATION_FROZEN') reportProgress(this.#context, { ...about, state: 'renewing' });
+      if (isCrowdedCode(problemCode)) reportProgress(this.#context, { ...about, state: 'waiting', waitMs });
       this.#askNext();
-      await this.#sleep(this.#backoffMs(tried, outcome.error.retryAfterMs));
+      await this.#sleep(waitMs);
     }
   }
 
   /**
-   * A frozen guardian resumes in the next epoch, and an overloaded one serves some requests, so both are retried for a
-   * period. The overloaded one gets no more time than the retries of a silent one would take. A guardian that names
-   * a longer wait than that is not asked again, so that the user learns of the wait at once.
+   * A frozen guardian resumes in the next epoch, and a crowded one serves some requests, so both are retried for a
+   * period. A guardian that names a longer wait than is left is not asked again, so that the user learns of the wait at once.
    */
   #mayRetry({ problemCode, retryAfterMs = 0 }: UnreachableError, tried: number, elapsedMs: number): boolean {
     const { retries, timeoutMs } = this.#retryPolicy;
     if (problemCode === 'FEDERATION_FROZEN') return elapsedMs < MAX_FREEZE_MS;
-    if (isBusyCode(problemCode) && retryAfterMs > retries * timeoutMs) return false;
-    return tried < retries || (problemCode === 'OVERLOADED' && elapsedMs < retries * timeoutMs);
+    if (isCrowdedCode(problemCode)) return elapsedMs + retryAfterMs < CROWDED_PATIENCE * retries * timeoutMs;
+    return tried < retries && !(isBusyCode(problemCode) && retryAfterMs > retries * timeoutMs);
   }
 
   /** If the guardian fails at its known address, asks its peers for a newer signed announcement and retries there. */
@@ -213,12 +216,12 @@ class FanOut<T> {
     return this.#context.clock.sleep(ms, AbortSignal.any([this.#signal]));
   }
 
-  /** At least `Retry-After`, up to the timeout. The random part comes on top, so that clients do not retry in step. */
-  #backoffMs(tried: number, retryAfterMs: number | undefined): number {
+  /** At least `Retry-After`, up to the timeout unless he is crowded. The random part comes on top, so that clients do not retry in step. */
+  #backoffMs(tried: number, { retryAfterMs = 0, problemCode }: UnreachableError): number {
     const longest = this.#retryPolicy.backoffMs * 2 ** Math.min(tried, MAX_BACKOFF_DOUBLINGS);
     const jitter = (this.#context.rng.bytes(1)[0] ?? 0) / 255;
-    const least = Math.max(longest / 2, Math.min(retryAfterMs ?? 0, this.#retryPolicy.timeoutMs));
-    return Math.round(least + (longest / 2) * jitter);
+    const asked = isCrowdedCode(problemCode) ? retryAfterMs : Math.min(retryAfterMs, this.#retryPolicy.timeoutMs);
+    return Math.round(Math.max(longest / 2, asked) + (longest / 2) * jitter);
   }
 
   #settle(outcome: Outcome<T>): void {
@@ -255,6 +258,8 @@ function okOf<T>(outcomes: readonly Outcome<T>[]): readonly OkOutcome<T>[] {
 }
 
 const MAX_BACKOFF_DOUBLINGS = 5;
+/** Times the patience for a silent guardian: two minutes by default, in which a small node serves a whole meeting. */
+const CROWDED_PATIENCE = 4;
 /** Upper bound for an epoch transition, in milliseconds. By then the guardians have committed or aborted it. */
 const MAX_FREEZE_MS = 15 * 60_000;
 

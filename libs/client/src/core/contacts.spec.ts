@@ -1,6 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
 import { type Guardian, signStatement, type UrlAnnouncement } from '@wardkeep/protocol/internal';
 import { EPOCHS, guardianAt, scriptedTransport } from '@wardkeep/testing';
+import { clientContext } from './context.js';
+import { memoryStore } from './state/store.js';
 import { federationOf } from './federation.js';
 import { learnAnnouncements } from './announcements.js';
 
@@ -17,7 +19,11 @@ describe.each(EPOCHS)('when a guardian of %s announces its contact details', (_,
   const contactsAfter = (...texts: string[]): ReadonlyMap<number, string> => {
     const known = new Map<string, UrlAnnouncement>();
     learnAnnouncements(known, texts, federation.membership);
-    return federationOf({ transport: scriptedTransport(new Map()) }, federation.membership, known).contacts;
+    return federationOf(
+      clientContext({ store: memoryStore(), transport: scriptedTransport(new Map()) }),
+      federation.membership,
+      known,
+    ).contacts;
   };
 
   it('uses the newest announcement, and the cards of the other guardians', () => {

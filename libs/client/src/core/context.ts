@@ -36,7 +36,7 @@ export const systemClock: Clock = Object.freeze({
 export interface RetryPolicy {
   /** Timeout of one request, in milliseconds. For a large payload, it limits the time without progress. */
   readonly timeoutMs: number;
-  /** Number of retries for an unreachable guardian. */
+  /** Number of retries for an unreachable guardian. One who has too many requests is retried for `4 × retries × timeoutMs`. */
   readonly retries: number;
   /** Delay before the first retry, in milliseconds. Doubles with each retry, with jitter. */
   readonly backoffMs: number;

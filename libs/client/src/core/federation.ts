@@ -1,5 +1,5 @@
 /** A joined federation: its guardians, their addresses and an API client for each. */
-import { systemRng, inSteps } from '@wardkeep/crypto/internal';
+import { inSteps } from '@wardkeep/crypto/internal';
 import {
   hasGuardian,
   type FederationId,
@@ -13,6 +13,7 @@ import { InputError } from './errors.js';
 import type { GuardianApi } from './guardian-api.js';
 import { PeerLocator } from './guardian-locator.js';
 import { splitError, verifiedMembership, verifiedMembershipInSteps } from './merge-memberships.js';
+import { provingSender, type SenderContext } from './prove-sender.js';
 import type { DeviceState, FederationState } from './state/device-state.js';
 import { readState } from './state/store.js';
 
@@ -47,15 +48,17 @@ export function guardiansOf(federation: JoinedFederation, indexes: Iterable<numb
  * @param announcements - verified announcements by signing key; later requests add newer ones in place
  */
 export function federationOf(
-  context: Pick<ClientContext, 'transport'> & Partial<Pick<ClientContext, 'rng'>>,
+  context: SenderContext,
   membership: Membership,
   announcements: Map<string, UrlAnnouncement>,
   { windingDown = [], homeVotes = [] }: Partial<Pick<JoinedFederation, 'windingDown' | 'homeVotes'>> = {},
 ): JoinedFederation {
   const config = membership.current;
   const known = guardianUrlsOf(membership, announcements);
-  const locator = new PeerLocator(membership, announcements, context.rng ?? systemRng);
-  const call = (indexes: readonly number[]): readonly GuardianApi[] => locator.callsTo(indexes, context.transport);
+  const locator = new PeerLocator(membership, announcements, context.rng);
+  const transportTo = (index: number) =>
+    hasGuardian(config, index) ? provingSender(context, config.federationId, index) : context.transport;
+  const call = (indexes: readonly number[]): readonly GuardianApi[] => locator.callsTo(indexes, transportTo);
   return {
     federationId: config.federationId,
     membership,

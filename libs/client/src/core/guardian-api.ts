@@ -30,7 +30,7 @@ export interface GuardianLocator {
   /** True once a lookup has found a verified chain that is longer than the one the operation began with. */
   readonly isOutdated: boolean;
   /** Creates API clients that follow address changes. */
-  callsTo(indexes: readonly number[], transport: GuardianTransport): readonly GuardianApi[];
+  callsTo(indexes: readonly number[], transportTo: (index: number) => GuardianTransport): readonly GuardianApi[];
   /** Points a guardian's client at a newer address. Resolves to false if there is none. */
   findNewer(context: ClientContext, guardian: GuardianApi): Promise<boolean>;
   /** Stores newly learned announcements, if the device has joined the federation. */

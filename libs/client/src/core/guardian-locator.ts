@@ -48,10 +48,10 @@ export class PeerLocator implements GuardianLocator {
     return this.#isOutdated;
   }
 
-  callsTo(indexes: readonly number[], transport: GuardianTransport): readonly GuardianApi[] {
+  callsTo(indexes: readonly number[], transportTo: (index: number) => GuardianTransport): readonly GuardianApi[] {
     const urlsByIndex = guardianUrlsOf(this.#membership, this.#known);
     const calls = indexes.map(
-      (index) => new GuardianApi(index, urlsByIndex.get(index) ?? [], transport, this, this.#signerOf(index)),
+      (index) => new GuardianApi(index, urlsByIndex.get(index) ?? [], transportTo(index), this, this.#signerOf(index)),
     );
     this.#guardians = [...this.#guardians, ...calls];
     return calls;

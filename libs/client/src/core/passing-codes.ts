@@ -35,6 +35,9 @@ export const PASSING_CODES: ReadonlySet<string> = new Set([...BUSY_CODES, ...OUT
 /** Whether a guardian that gave this code is healthy, and must not be shown as offline. */
 export const isBusyCode = (code: string | undefined): boolean => BUSY_CODES.has(code ?? '');
 
+/** Whether a guardian that gave this code has too many requests just now, so that a device waits for its turn. */
+export const isCrowdedCode = (code: string | undefined): boolean => code === 'RATE_LIMITED' || code === 'OVERLOADED';
+
 /** Whether the same request can succeed later. It may also have taken effect on some guardians. */
 export const isPassingCode = (code: string | null | undefined): boolean =>
   code === 'TOO_FEW_GUARDIANS' || PASSING_CODES.has(code ?? '');

@@ -39,6 +39,8 @@ export type ProgressEvent =
       readonly doneBytes: number;
       readonly totalBytes: number;
     }
+  /** One guardian has too many requests, from this network or in all. He works, and is asked again after `waitMs`. */
+  | { readonly step: ProgressStep; readonly state: 'waiting'; readonly index: number; readonly waitMs: number }
   /** One guardian is in an epoch transition and is retried until it ends, which can take minutes. */
   | { readonly step: ProgressStep; readonly state: 'renewing'; readonly index: number };
 

@@ -9,3 +9,9 @@ it.each([
   for (const error of [unverifiedError(2, { status: 413, body }, 'unsigned'), problemOf(2, { status: 503, body })])
     expect(error).toMatchObject({ name: 'UnreachableError', problemCode, message });
 });
+
+it('takes a proxy’s own page with status 429 for a limit, not for a guardian who is down', () => {
+  const response = { status: 429, body: undefined, retryAfterMs: 3000 };
+  for (const error of [unverifiedError(2, response, 'unsigned'), problemOf(2, response)])
+    expect(error).toMatchObject({ problemCode: 'RATE_LIMITED', retryAfterMs: 3000 });
+});

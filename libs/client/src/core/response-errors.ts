@@ -9,10 +9,15 @@ const RETRYABLE_STATUSES = new Set([408, 429, 500, 502, 503, 504]);
 export function unverifiedError(index: number, response: TransportResponse, check: ResponseCheck): Error {
   if (check === 'other-key') return new MovedError(index, 'WRONG_SIGNER');
   if (check === 'unsigned' && response.status >= 400) {
-    const problemCode = problemResponse.safeParse(response.body).data?.code;
-    return new UnreachableError(index, 'GUARDIAN_BUSY', { retryAfterMs: response.retryAfterMs, problemCode });
+    return busyError(index, response, problemResponse.safeParse(response.body).data?.code);
   }
   return new UnreachableError(index, 'GUARDIAN_UNREACHABLE', { cause: new Error('response has no valid signature') });
+}
+
+/** A guardian's proxy limits requests with a page of its own. That guardian is not down either. */
+function busyError(index: number, { status, retryAfterMs }: TransportResponse, code: string | undefined): Error {
+  const problemCode = code ?? (status === 429 ? 'RATE_LIMITED' : undefined);
+  return new UnreachableError(index, 'GUARDIAN_BUSY', { retryAfterMs, problemCode });
 }
 
 export function problemOf(index: number, response: TransportResponse): Error {
@@ -20,8 +25,7 @@ export function problemOf(index: number, response: TransportResponse): Error {
   const problem = parsed.success ? parsed.data : undefined;
   // A claim's quota of attempts has status 429, but is never renewed.
   if (RETRYABLE_STATUSES.has(response.status) && problem?.code !== 'ATTEMPTS_TOO_MANY') {
-    const { retryAfterMs } = response;
-    return new UnreachableError(index, 'GUARDIAN_BUSY', { retryAfterMs, problemCode: problem?.code });
+    return busyError(index, response, problem?.code);
   }
   if (problem === undefined) {
     return new InvalidAnswerError(

@@ -1,6 +1,8 @@
 /** Joins a federation with an invite. */
 import { cryptoReady, decodeBase64url, encodeBase64url, SecretBytes, inSteps } from '@wardkeep/crypto/internal';
 import {
+  ANY_GUARDIAN_INDEX,
+  inviteKeyOf,
   ProtocolError,
   parseInvite,
   parsePaperCode,
@@ -20,6 +22,7 @@ import {
   collect,
   withProgress,
   GuardianApi,
+  memoryStore,
   mergeMemberships,
   openFederation,
   learnAnnouncements,
@@ -30,6 +33,7 @@ import {
   type Outcome,
 } from '../core/index.js';
 import { verifiedMembershipInSteps } from '../core/merge-memberships.js';
+import { provingSender, withUnstoredKey } from '../core/prove-sender.js';
 import { recordingSplits, stateOf, withFederation } from '../core/refresh-federation.js';
 import { FIRST_WAVE } from './ask-ahead.js';
 
@@ -143,7 +147,9 @@ async function discoverAt(
 export async function confirmAndStore(context: ClientContext, found: DiscoveredFederation): Promise<JoinedFederation> {
   const { federationId, invite } = found;
   const federation = await withProgress(context, 'check-currency', () =>
-    recordingSplits(context, () => confirmCurrent(context, found.membership, found.announcements, found.nodes)),
+    recordingSplits(context, () =>
+      confirmCurrent(holding(context, invite), found.membership, found.announcements, found.nodes),
+    ),
   );
   await changeState(context, (state) => {
     const before = state.federations.find((entry) => entry.federationId === federationId);
@@ -169,6 +175,10 @@ export async function verifyInvite(context: ClientContext, inviteText: string): 
   return (await confirmCurrent(context, found.membership, found.announcements, found.nodes)).membership;
 }
 
+/** Lets guardians charge requests to an invite that the device has not stored yet. */
+const holding = (context: ClientContext, { enrolmentToken: token }: Invite): ClientContext =>
+  token === undefined ? context : withUnstoredKey(context, { kind: 'invite', derive: () => inviteKeyOf(token) });
+
 interface FoundMembership {
   readonly membership: Membership;
   readonly announcements: Map<string, UrlAnnouncement>;
@@ -184,7 +194,13 @@ async function findMembership(
   federationId: FederationId,
   floor: number,
 ): Promise<FoundMembership> {
-  const nodes = urls.map((url, at) => new GuardianApi(-(at + 1), [url], context.transport));
+  // These addresses may be anyone's, so they learn of no key that the device stores.
+  const transport = provingSender(
+    { ...holding(context, invite), store: memoryStore() },
+    federationId,
+    ANY_GUARDIAN_INDEX,
+  );
+  const nodes = urls.map((url, at) => new GuardianApi(-(at + 1), [url], transport));
   const { ok, outcomes } = await collect(
     context,
     nodes,

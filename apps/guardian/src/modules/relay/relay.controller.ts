@@ -7,7 +7,7 @@ import {
   type submitStatementsRequest,
 } from '@wardkeep/protocol/internal';
 import type { z } from 'zod';
-import { Route, Subscriber } from '../../platform/http/index.js';
+import { Origin, type RequestOrigin, Route } from '../../platform/http/index.js';
 import { fromInput, ProblemError } from '../../platform/problem/index.js';
 import { ClaimIntakeService } from '../claims/intake/claim-intake.service.js';
 import { OverriddenKeysService } from '../claims/status/overridden-keys.service.js';
@@ -30,18 +30,18 @@ export class RelayController {
   @Route(PUBLIC_API.carry)
   async carry(
     @Body() body: z.infer<typeof submitStatementsRequest>,
-    @Subscriber() address?: string,
+    @Origin() from?: RequestOrigin,
   ): Promise<{ results: IntakeResult[]; epoch: number }> {
     const results: IntakeResult[] = [];
     // Sequential, because a statement may depend on an earlier one.
     for (const each of body.statements)
-      results.push(await this.take(typeof each === 'string' ? { text: each } : each, address));
+      results.push(await this.take(typeof each === 'string' ? { text: each } : each, from));
     return { results, epoch: (await this.federation.current()).current.epoch };
   }
 
   private async take(
     wire: PeerStatement,
-    address: string | undefined,
+    from: RequestOrigin | undefined,
   ): Promise<IntakeResult & { isVoid?: true; retryAfter?: number }> {
     const { text, parcels } = wire;
     let id = '';
@@ -50,8 +50,7 @@ export class RelayController {
       ({ id } = parsed);
       await this.federation.requireNotDeparted();
       // A new claim needs its parcels. It counts against the same limits as one that is opened directly.
-      if (parsed.body.type === 'claim' && parcels !== undefined)
-        await this.claims.open({ claim: text, parcels }, address);
+      if (parsed.body.type === 'claim' && parcels !== undefined) await this.claims.open({ claim: text, parcels }, from);
       else await fromInput(() => this.statements.accept(wire, 'client'));
       const isVoid = parsed.body.type === 'veto' && (await this.overridden.isVetoVoid(parseEnvelopeOf(text, 'veto')));
       return { id, accepted: true, ...(isVoid && { isVoid }) };

@@ -10,7 +10,7 @@ import { BodyReaderService, DEFAULT_BODY_LIMIT } from './body-reader.service.js'
 import { callerOf, peerOf } from './client-address.js';
 import { ConnectionLimits } from './connection-limits.js';
 import { LoginCookieService } from './login-cookie.service.js';
-import { isCorsRequest } from './middleware.js';
+import { CLIENT_PREFIX, isCorsRequest } from './middleware.js';
 import { contextOf, type OperatorCaller, type RequestContext } from './request-context.js';
 import { RequestRateService } from './request-rate.service.js';
 import { takeSignatureRequest } from './response-signer.js';
@@ -41,7 +41,7 @@ export class AccessGuard implements CanActivate {
     const rule = route.access;
     if (!matchesListener(rule, context)) throw problem('NOT_FOUND', 'no such route');
     if (rule.listener !== 'every') http.getResponse<Response>().setHeader('Cache-Control', 'no-store');
-    if (context.listener !== 'console') this.rates.take(route.rateBucket ?? defaultBucket(rule), request);
+    await this.#charge(route, request);
     if (rule.listener === 'admin' || rule.listener === 'console') {
       await this.#admitOperator(rule, request, context);
       if (needsStepUp(route)) this.#requireStepUp(context);
@@ -55,6 +55,13 @@ export class AccessGuard implements CanActivate {
     if (admitted?.signing !== undefined) context.signing = admitted.signing;
     else if (rule.listener === 'public') takeSignatureRequest(request, route.path);
     return true;
+  }
+
+  async #charge(route: RouteDeclaration, request: Request): Promise<void> {
+    const bucket = route.rateBucket ?? defaultBucket(route.access);
+    if (contextOf(request).listener === 'console' || bucket === 'none') return;
+    if (route.path.startsWith(CLIENT_PREFIX)) await this.rates.takeFromClient(bucket, request, route);
+    else this.rates.take(bucket, request);
   }
 
   async #readBody(execution: ExecutionContext, route: RouteDeclaration, digest: string | undefined): Promise<void> {

@@ -3,7 +3,7 @@ import type { Request } from 'express';
 import { problem } from '../problem/index.js';
 import type { Payload } from './body-reader.service.js';
 import { callerOf } from './client-address.js';
-import { contextOf, isFromInternet, type OperatorCaller } from './request-context.js';
+import { contextOf, isFromInternet, type OperatorCaller, type Sender } from './request-context.js';
 
 /** Call it before accepting a password or a bearer login. @throws ProblemError `PASSKEY_REQUIRED`. */
 export function refuseOnInternet(request: Request): void {
@@ -31,10 +31,18 @@ export const Caller = createParamDecorator(
   (_: unknown, context: ExecutionContext): unknown => contextOf(context.switchToHttp().getRequest<Request>()).caller,
 );
 
-/** Parameter decorator: the client address that rate limits apply to (see `subscriberOf`). */
-export const Subscriber = createParamDecorator((_: unknown, context: ExecutionContext): string =>
-  callerOf(context.switchToHttp().getRequest<Request>()),
-);
+/** Those whom a client's request can be charged to. */
+export type RequestOrigin = {
+  /** From `callerOf`. */
+  readonly address: string;
+  readonly sender?: Sender | undefined;
+};
+
+/** Parameter decorator: the {@link RequestOrigin} of a client's request. */
+export const Origin = createParamDecorator((_: unknown, context: ExecutionContext): RequestOrigin => {
+  const request = context.switchToHttp().getRequest<Request>();
+  return { address: callerOf(request), sender: contextOf(request).sender };
+});
 
 /**
  * Parameter decorator: the raw bytes that follow the JSON, on a route that declares a `payloadLimit`. They are not

@@ -124,7 +124,7 @@ describe('when anonymous clients exceed the HTTP limits', () => {
 describe('when a node is behind a proxy', () => {
   let node: TestNode;
   beforeAll(async () => {
-    const rateLimits = { default: { perMinute: 1, burst: 2 } };
+    const rateLimits = { lookup: { perMinute: 1, burst: 2 } };
     node = await startTestNode({ file: { behindProxy: true, rateLimits, loopbackRateFactor: 100 } });
   });
   afterAll(() => node.stop());
@@ -155,7 +155,7 @@ describe('when a node is behind a proxy', () => {
       ['203.0.113.1', '203.0.113.2', '203.0.113.3'],
     ],
   ])('%s', async (_, settings, addresses) => {
-    const rateLimits = { default: { perMinute: 1, burst: 2 } };
+    const rateLimits = { lookup: { perMinute: 1, burst: 2 } };
     const own = await startTestNode({ file: { behindProxy: true, rateLimits, ...settings } });
     try {
       const answers = [];
@@ -176,7 +176,7 @@ describe('when a node is behind a proxy', () => {
 describe('when the wall clock is set back', () => {
   it('still refills rate limits', async () => {
     const clock = new FakeClock(Date.now());
-    const rateLimits = { default: { perMinute: 1200, burst: 1 } };
+    const rateLimits = { lookup: { perMinute: 1200, burst: 1 } };
     const node = await startTestNode({ clock, file: { rateLimits, loopbackRateFactor: 1 } });
     const ask = async () => (await node.call('public', 'GET', '/v1/federation')).status;
     await ask();

@@ -27,6 +27,6 @@ import { ResponseSigner } from './response-signer.js';
     { provide: APP_FILTER, useClass: ProblemFilter },
     { provide: APP_INTERCEPTOR, useClass: HandlerInterceptor },
   ],
-  exports: [AuthenticationService, LoginCookieService, RateLimitService],
+  exports: [AuthenticationService, LoginCookieService, RateLimitService, RequestRateService],
 })
 export class HttpModule {}

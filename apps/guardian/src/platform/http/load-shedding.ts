@@ -7,7 +7,7 @@ import * as z from 'zod';
 import type { Log } from '../logging/logger.js';
 import type { Payload } from './body-reader.service.js';
 import { callerOf } from './client-address.js';
-import { EXPOSED_HEADERS } from './middleware.js';
+import { CLIENT_PREFIX, EXPOSED_HEADERS } from './middleware.js';
 import { encodeProblem } from './problem.filter.js';
 import { contextOf } from './request-context.js';
 import { overloaded, type RequestQueue, type Slot } from './request-queue.js';
@@ -29,7 +29,7 @@ const VETO_REQUEST = z.strictObject({
 
 /** Null for requests that do not wait: those of peers, operators and the ceremony, and cheap reads. */
 function priorityOf(method: string | undefined, path: string): 'first' | 'later' | null {
-  if (method !== 'POST' || !path.startsWith('/v1/')) return null;
+  if (method !== 'POST' || !path.startsWith(CLIENT_PREFIX)) return null;
   return LATER_STEPS.has(path) ? 'later' : 'first';
 }
 
@@ -41,9 +41,10 @@ function priorityOf(method: string | undefined, path: string): 'first' | 'later'
  */
 export function shedEarly(queue: RequestQueue, request: IncomingMessage, response: ServerResponse): boolean {
   const { method, url = '', headers } = request;
-  const priority = priorityOf(method, url);
+  const [path = ''] = url.split('?', 1);
+  const priority = priorityOf(method, path);
   const length = Number(headers['content-length'] ?? Infinity);
-  const mayBeVeto = url === carry.path && length <= MAX_VETO_BYTES;
+  const mayBeVeto = path === carry.path && length <= MAX_VETO_BYTES;
   if (priority === null || mayBeVeto || length > MAX_DISCARDED_BYTES || !queue.sheds(priority)) return false;
   const { id } = contextOf(request);
   const content = encodeProblem(OVERLOADED, id);

@@ -13,6 +13,9 @@ import { contextOf } from './request-context.js';
 /** Prefix of the routes between guardians, which do not allow CORS. */
 export const PEER_PREFIX = '/peer/';
 
+/** Prefix of the routes for owners and claimants. */
+export const CLIENT_PREFIX = '/v1/';
+
 /** Response headers that pages of other origins may read. */
 export const EXPOSED_HEADERS = 'Retry-After, X-Request-Id';
 

@@ -49,6 +49,14 @@ describe('RateLimits', () => {
     expect(() => rates.take(bucket, '127.0.0.1')).toThrow('too many requests');
   });
 
+  it('takes nothing from one bucket if another is empty', () => {
+    const rates = limits();
+    for (let i = 0; i < 2; i++) rates.take('small', 'network');
+    const charges = ['address', 'network'].map((payer) => ({ bucket: 'small', payer }));
+    for (let i = 0; i < 2; i++) expect(() => rates.takeAll(charges)).toThrow(limited);
+    expect(rates.canTakeAll(charges.slice(0, 1))).toBe(true);
+  });
+
   it('counts each address and bucket separately', () => {
     const rates = limits();
     for (const address of ['192.0.2.1', '192.0.2.2']) for (let i = 0; i < 2; i++) rates.take('small', address);

@@ -20,6 +20,21 @@ export type OperatorCaller = {
   readonly isInternet?: boolean;
 };
 
+/** Someone whom this node knows, and whom a request names as its sender. */
+export type Sender = {
+  readonly kind: 'code' | 'invite' | 'owner' | 'claim' | 'pause';
+  /** Unique within its kind. */
+  readonly id: string;
+  /** How many allowances it gets, if more than one. */
+  readonly shares?: number;
+  /** Set if a stranger can make any number of such senders. */
+  readonly isSelfMade?: boolean;
+  /** Set if the proof is good for one request only. */
+  readonly nonce?: string;
+  /** Verifies the proof, which costs more than finding the sender. */
+  isProven(): boolean;
+};
+
 /** Per-request state that the listener and the access guard attach. */
 export type RequestContext = {
   readonly id: string;
@@ -30,6 +45,8 @@ export type RequestContext = {
   readonly queue?: RequestQueue | undefined;
   /** Set by the access guard: an {@link OperatorCaller}, or the result of the route's authenticator. */
   caller?: unknown;
+  /** Set by the access guard if it has charged the request to a proven sender. */
+  sender?: Sender;
   /** Set by the access guard on routes with a raw payload. */
   payload?: Payload;
   /** Set by the access guard once it has read the body: what the response's signature covers, and the key that the caller expects. */

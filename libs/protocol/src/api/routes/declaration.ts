@@ -17,8 +17,8 @@ export interface RouteDeclaration {
   readonly stepUp?: boolean;
   /** The bearer token that a route without a login requires. It is checked before the body is read. */
   readonly token?: TokenKind;
-  /** Replaces the rate limit `default`, `admin` or `peer`. The node sets the limit of each bucket. */
-  readonly rateBucket?: 'ceremony' | 'claim' | 'login' | 'peer' | 'restore' | 'unseal';
+  /** Replaces the rate limit `default`, `admin` or `peer`. The node sets the limit of each bucket. `none` is only for a small fixed response, which costs no more than a refusal. */
+  readonly rateBucket?: 'ceremony' | 'claim' | 'login' | 'lookup' | 'none' | 'peer' | 'restore' | 'unseal';
   readonly params?: Readonly<Record<string, z.ZodType>>;
   /** Values arrive as strings, so numbers need `z.coerce`. */
   readonly query?: z.ZodType;

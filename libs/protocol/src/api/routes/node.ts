@@ -13,6 +13,7 @@ export const NODE_API = {
     path: LIVENESS_PATH,
     summary: 'Check that the process is running',
     access: EVERY_LISTENER,
+    rateBucket: 'lookup',
     response: z.object({ status: z.literal('live') }),
   },
   ready: {
@@ -52,6 +53,7 @@ export const NODE_API = {
     path: PUSH_KEY_PATH,
     summary: 'Get the Web Push public key',
     access: ANYONE,
+    rateBucket: 'lookup',
     response: pushKeyResponse,
   },
 } as const satisfies RouteTable;

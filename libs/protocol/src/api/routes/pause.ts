@@ -1,4 +1,4 @@
-/** The routes behind the link in an owner's warning (docs/protocol/claims.md). The token is sent only in a body. */
+/** The routes behind the link in an owner's warning (docs/protocol/claims.md). The token is never sent in a URL. */
 import * as z from 'zod';
 import { timestampField } from '../../statements/fields.js';
 import { ANYONE } from './access.js';
@@ -35,6 +35,7 @@ export const PAUSE_API = {
     path: PAUSE_PAGE_PATH,
     summary: 'Get the page on which an owner pauses a claim',
     access: ANYONE,
+    rateBucket: 'none',
     mediaTypes: ['text/html'],
   },
   pauseStatus: {

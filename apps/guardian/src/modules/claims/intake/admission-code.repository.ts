@@ -18,6 +18,12 @@ export class AdmissionCodeRepository {
     return row !== null && row.expires_at >= now;
   }
 
+  /** The digests of the codes that can still be used. */
+  async listGood(reader: Reads, now: number): Promise<Uint8Array[]> {
+    const query = kysely.selectFrom('admission_codes').select('code_digest').where('used_at', 'is', null);
+    return (await reader.all(query.where('expires_at', '>=', now))).map((row) => row.code_digest);
+  }
+
   /** @returns Whether the code was still valid. */
   async use(tx: Tx, digest: Uint8Array, now: number): Promise<boolean> {
     const query = kysely.updateTable('admission_codes').set({ used_at: now }).where('code_digest', '=', digest);

@@ -9,6 +9,7 @@ import {
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
+import type { RequestOrigin } from '../../../platform/http/index.js';
 import { fromInput } from '../../../platform/problem/index.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { StatementService } from '../../statements/statement.service.js';
@@ -30,10 +31,10 @@ export class ClaimIntakeService {
   /**
    * Opens a claim. The response is the same whether or not a backup exists.
    *
-   * @param address - The client's address, for rate limiting.
+   * @param from - The client, for rate limiting.
    * @throws ProblemError CLAIMS_FULL, RATE_LIMITED, CLOCK_SKEW, CLAIM_INVALID, EPOCH_OVER, FEDERATION_MOVED, …
    */
-  async open(request: OpenClaimRequest, address?: string): Promise<StatementId> {
+  async open(request: OpenClaimRequest, from?: RequestOrigin): Promise<StatementId> {
     await this.federation.requireNotDeparted();
     const membership = await this.federation.current();
     const claim = await fromInput(() => {
@@ -51,7 +52,7 @@ export class ClaimIntakeService {
     await this.admission.precheck(claim.id, request.admissionCode);
     // Verify first: an invalid claim must not use up a one-time code or the rate limit.
     await fromInput(() => verifyClaimParcels(verifyParsedClaim(claim, membership), request.parcels));
-    const origin = await this.admission.admit(request.admissionCode, address);
+    const origin = await this.admission.admit(request.admissionCode, from?.address, from?.sender);
     await fromInput(() => this.statements.accept(wire, origin));
     return claim.id;
   }

@@ -47,7 +47,12 @@ describeOnBothEngines('when a node is flooded with claims', (databases) => {
     };
     const open = async (surname: string, admissionCode?: string, address?: string) => {
       const body = bodyOf(await claimFor(surname));
-      return codeOf(() => node.claims.open(admissionCode === undefined ? body : { ...body, admissionCode }, address));
+      return codeOf(() =>
+        node.claims.open(
+          admissionCode === undefined ? body : { ...body, admissionCode },
+          address === undefined ? undefined : { address },
+        ),
+      );
     };
 
     it('keeps separate quotas for anonymous clients, admission codes and each peer', async () => {

@@ -7,7 +7,7 @@ import {
   type StatementId,
 } from '@wardkeep/protocol/internal';
 import type { z } from 'zod';
-import { type Payload, RawPayload, Route, Subscriber } from '../../../platform/http/index.js';
+import { Origin, type Payload, RawPayload, type RequestOrigin, Route } from '../../../platform/http/index.js';
 import { EvidenceUploadService } from '../evidence/evidence-upload.service.js';
 import { ClaimIntakeService } from './claim-intake.service.js';
 
@@ -22,9 +22,9 @@ export class ClaimsController {
   @Route(PUBLIC_API.openClaim)
   async open(
     @Body() body: OpenClaimRequest,
-    @Subscriber() address: string,
+    @Origin() from: RequestOrigin,
   ): Promise<{ claimId: StatementId; status: 'open' }> {
-    return { claimId: await this.claims.open(body, address), status: 'open' };
+    return { claimId: await this.claims.open(body, from), status: 'open' };
   }
 
   @Route(PUBLIC_API.nameEvidence)

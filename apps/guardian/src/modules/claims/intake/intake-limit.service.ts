@@ -1,11 +1,11 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { encodeBase64url, sha256, utf8, type Rng } from '@wardkeep/crypto/internal';
-import type { StatementId } from '@wardkeep/protocol/internal';
+import { decodeBase64url, encodeBase64url, memoize, type Rng } from '@wardkeep/crypto/internal';
+import { admissionDigestOf, admissionKeyOf, publicKeyText, type StatementId } from '@wardkeep/protocol/internal';
 import { AuditRepository } from '../../../platform/audit/audit.repository.js';
 import { Clock } from '../../../platform/clock/clock.js';
 import { RNG } from '../../../platform/clock/rng.js';
 import { Database } from '../../../platform/database/index.js';
-import { networkOf, type OperatorCaller, RateLimitService } from '../../../platform/http/index.js';
+import { networkOf, type OperatorCaller, RateLimitService, type Sender } from '../../../platform/http/index.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { ClaimRepository } from '../claim.repository.js';
 import { AdmissionCodeRepository } from './admission-code.repository.js';
@@ -16,6 +16,8 @@ import { ClaimQuotaService, claimsFull } from './claim-quota.service.js';
 const PER_MINUTE = 60;
 const RETRY_SOON = 60;
 const CODE_BYTES = 12;
+/** More than operators create in a code's lifetime. */
+const MAX_CODE_KEYS = 4096;
 const CODE_LIFETIME_MS = 7 * 24 * 3_600_000;
 
 /** Rate-limits new claims, whatever identity they name. This guardian's one-time admission codes bypass the limits. */
@@ -44,7 +46,7 @@ export class IntakeLimitService {
    * @throws ProblemError CLAIMS_FULL, DISK_FULL
    */
   async precheck(claimId: StatementId, code: string | undefined): Promise<void> {
-    const isGood = code !== undefined && (await this.codes.isGood(this.db, digestOf(code), this.clock.now()));
+    const isGood = code !== undefined && (await this.codes.isGood(this.db, admissionDigestOf(code), this.clock.now()));
     if (!isGood && this.countInWindow() >= PER_MINUTE) throw claimsFull(RETRY_SOON);
     await this.quotas.find(this.db, claimId, isGood ? 'admitted' : 'client');
   }
@@ -53,16 +55,14 @@ export class IntakeLimitService {
    * Uses up the admission code, or else charges the rate limits.
    *
    * @param address - The client's address, if known. It and its network each have a limit.
+   * @param sender - An invite has a limit too, which serves once strangers have used up either of those.
    * @returns The origin to record for the claim.
    * @throws ProblemError CLAIMS_FULL, RATE_LIMITED
    */
-  async admit(code: string | undefined, address?: string): Promise<'client' | 'admitted'> {
+  async admit(code: string | undefined, address?: string, sender?: Sender): Promise<'client' | 'admitted'> {
     if (code !== undefined && (await this.use(code))) return 'admitted';
     if (this.countInWindow() >= PER_MINUTE) throw claimsFull(RETRY_SOON);
-    if (address !== undefined) {
-      this.rates.take('claim-place', address);
-      this.rates.take('claim-network', networkOf(address));
-    }
+    if (address !== undefined) this.charge(address, sender);
     this.#inMinute += 1;
     return 'client';
   }
@@ -70,7 +70,7 @@ export class IntakeLimitService {
   /** Applies an admission code to a claim that is already stored. */
   async admitKnown(claimId: StatementId, code: string): Promise<void> {
     await this.db.write(async (tx) => {
-      if (!(await this.codes.use(tx, digestOf(code), this.clock.now()))) return;
+      if (!(await this.codes.use(tx, admissionDigestOf(code), this.clock.now()))) return;
       await this.claims.setAdmitted(tx, claimId);
       await this.admissions.sign(tx, claimId, 'self');
     });
@@ -87,10 +87,27 @@ export class IntakeLimitService {
     const now = this.clock.now();
     const expiresAt = now + CODE_LIFETIME_MS;
     await this.db.write(async (tx) => {
-      await this.codes.insert(tx, digestOf(code), now, expiresAt);
+      await this.codes.insert(tx, admissionDigestOf(code), now, expiresAt);
       await this.audit.record(tx, operator, 'admission-code.create', '');
     });
     return { code, expiresAt };
+  }
+
+  /** Whether an unused admission code has this key for sender proofs. */
+  async hasCodeWithKey(key: string): Promise<boolean> {
+    const digests = await this.codes.listGood(this.db, this.clock.now());
+    return digests.some((digest) => keyOfDigest(encodeBase64url(digest)) === key);
+  }
+
+  /** The claimed name plays no part, because a limit that did would show who is enrolled. */
+  private charge(address: string, sender: Sender | undefined): void {
+    const ofAddress = [
+      { bucket: 'claim-place', payer: address },
+      { bucket: 'claim-network', payer: networkOf(address) },
+    ];
+    const ofInvite = sender?.kind === 'invite' ? [[{ bucket: 'claim-invite', payer: sender.id }]] : [];
+    const charges = [ofAddress, ...ofInvite].find((each) => this.rates.canTakeAll(each)) ?? ofAddress;
+    this.rates.takeAll(charges, { challenge: this.clock.now() });
   }
 
   /** Returns the count in the current one-minute window, which starts with its first request. */
@@ -101,9 +118,8 @@ export class IntakeLimitService {
   }
 
   private use(code: string): Promise<boolean> {
-    return this.db.write((tx) => this.codes.use(tx, digestOf(code), this.clock.now()));
+    return this.db.write((tx) => this.codes.use(tx, admissionDigestOf(code), this.clock.now()));
   }
 }
 
-/** Hashes an admission code for storage. */
-const digestOf = (code: string): Uint8Array => sha256(utf8(`wardkeep/1/admission-code/${code}`));
+const keyOfDigest = memoize((digest) => publicKeyText(admissionKeyOf(decodeBase64url(digest))), MAX_CODE_KEYS);

@@ -43,10 +43,16 @@ export class PauseLinkService {
    * @throws ProblemError PAUSE_LINK_INVALID
    */
   verify(given: string): PauseLink {
+    const link = this.find(given);
+    if (link === null) throw claimProblem('PAUSE_LINK_INVALID', 'the link is incomplete, or is not from this guardian');
+    return link;
+  }
+
+  /** As {@link verify}, but returns null for an invalid link. */
+  find(given: string): PauseLink | null {
     const token = repairLink(given).replace(/^#(?:\/pause\/)?([^?]*).*/, '$1');
     const [claimId = '', link = '', mac = '', language = ''] = token.split('.');
-    if (!/^[\w.-]+$/.test(token) || !equalBytes(utf8(mac), utf8(this.#macOf(claimId, link))))
-      throw claimProblem('PAUSE_LINK_INVALID', 'the link is incomplete, or is not from this guardian');
+    if (!/^[\w.-]+$/.test(token) || !equalBytes(utf8(mac), utf8(this.#macOf(claimId, link)))) return null;
     return { claimId: statementIdField.parse(claimId), link, language: languageOf(language) };
   }
 

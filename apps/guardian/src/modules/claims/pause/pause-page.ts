@@ -1,6 +1,6 @@
 // The owner's pause page. It is one fixed document that needs no portal, storage, worker or WebAssembly.
 import { sha256, utf8 } from '@wardkeep/crypto/internal';
-import { PAUSE_PATH, PAUSE_STATUS_PATH } from '@wardkeep/protocol/internal';
+import { PAUSE_PATH, PAUSE_SCHEME, PAUSE_STATUS_PATH } from '@wardkeep/protocol/internal';
 import { PAUSE_TEXTS } from './pause-texts.js';
 
 const { en, es } = PAUSE_TEXTS;
@@ -56,7 +56,7 @@ async function send() {
   button.disabled = true;
   byId('failure').textContent = '';
   try {
-    const headers = { 'Content-Type': 'application/json' };
+    const headers = { 'Content-Type': 'application/json', Authorization: '${PAUSE_SCHEME} ' + btoa(token) };
     const response = await fetch('..' + nextPath, { method: 'POST', headers, body: JSON.stringify({ token }) });
     (response.ok ? show : fail)(await response.json());
   } catch (error) {
