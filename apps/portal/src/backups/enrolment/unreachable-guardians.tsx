@@ -9,13 +9,17 @@ import { useOverview } from '../../device/use-overview.js';
 import { PrivateNetworkNotice } from '../../links/private-network-notice.js';
 
 const POLL_MS = 15_000;
+/** While all guardians respond, asking often would only crowd a meeting's network. */
+const QUIET_POLL_MS = 5 * 60_000;
 
-function useUnreachable({ federationId }: FederationView) {
+function useUnreachable({ federationId }: FederationView, quietMs: number) {
   return useQuery({
     queryKey: ['unreachable', federationId],
     queryFn: ({ signal }) => portalClient().listUnreachableGuardians(federationId, { signal }),
     gcTime: 0,
-    refetchInterval: POLL_MS,
+    // She leaves the page and returns, to fetch her seed.
+    staleTime: ({ state }) => (state.data?.length === 0 ? quietMs : 0),
+    refetchInterval: ({ state }) => (state.data?.length === 0 ? quietMs : POLL_MS),
   });
 }
 
@@ -42,7 +46,7 @@ export function UnreachableNotice(props: {
   const { federation, isNew = false } = props;
   const { t } = useTranslation();
   const format = useFormat();
-  const { data: down = [] } = useUnreachable(federation);
+  const { data: down = [] } = useUnreachable(federation, QUIET_POLL_MS);
   // The query may have found new guardians.
   const latest = useOverview().data?.federations.find(({ federationId }) => federationId === federation.federationId);
   const { guardians, size } = latest ?? federation;
@@ -75,7 +79,7 @@ export function FinishWhenReachable(props: {
 }): React.JSX.Element {
   const { t } = useTranslation();
   const { federation, onReachable } = props;
-  const { data: down, dataUpdatedAt } = useUnreachable(federation);
+  const { data: down, dataUpdatedAt } = useUnreachable(federation, POLL_MS);
   const [shownAt] = useState(Date.now);
   const isDue = down?.length === 0 && dataUpdatedAt - shownAt >= POLL_MS;
   useEffect(() => {
