@@ -11,6 +11,7 @@ import { hostile } from './hostile/section.js';
 import { idle } from './idle/section.js';
 import { life } from './life/section.js';
 import { load, loadMaintenance } from './load/section.js';
+import { meeting } from './meeting/section.js';
 import { memory } from './memory/section.js';
 import { nodeCpu } from './node-cpu/section.js';
 import { wideReshare } from './reshare/section.js';
@@ -27,6 +28,7 @@ const GROUPS = new Map<Section, string>([
   [fiftyGuardians, 'the same at 26-of-50'],
   [device, 'the same in a browser, in embedded engines and from Rust'],
   [hostile, 'the same while the federation is under attack'],
+  [meeting, '300 people who enrol behind one address'],
   [firstVisit, 'the app’s first screens and a whole enrolment at 400 kbit/s'],
   [nodeCpu, 'a node’s CPU time and the user’s time, in turns with commit 8bf66c8f'],
   [throughput, 'the enrolments that one node commits in a second'],
