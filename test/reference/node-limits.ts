@@ -8,7 +8,7 @@ export const HTTP: Constants = {
   'connection-limits.ts': {
     MAX_CONNECTIONS: 'Connections per listener',
     PEERS_RESERVE: 'Further connections for addresses that peers have signed from',
-    MAX_PER_ADDRESS: 'Connections per client and listener, unless behind a proxy',
+    SHARE_PER_ADDRESS: 'Connections that a client keeps when the listener is full, unless behind a proxy',
   },
   'request-queue.ts': {
     MAX_RUNNING: 'Client requests in progress; vetoes have as many again',

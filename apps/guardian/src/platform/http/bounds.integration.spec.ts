@@ -1,4 +1,5 @@
 // @tier ci
+import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { FakeClock } from '../../testing/fake-clock.js';
@@ -105,19 +106,12 @@ describe('when anonymous clients exceed the HTTP limits', () => {
     expect(performance.now() - begunAt).toBeLessThan(15_000);
   }, 20_000);
 
-  it('limits an address to 100 connections, and accepts more once they close', async () => {
-    const dialled = Array.from({ length: 120 }, () => dial());
-    let closed = 0;
-    for (const each of dialled) void each.closed.then(() => (closed += 1));
-    for (let waited = 0; closed < 20 && waited < 100; waited++) await new Promise((resolve) => setTimeout(resolve, 20));
-    expect(closed).toBe(20);
-    await expect(node.call('public', 'GET', '/health/live')).rejects.toMatchObject({
-      code: expect.stringMatching(/^(ECONNRESET|EPIPE)$/),
-    });
-    for (const { socket } of dialled) socket.destroy();
-    await Promise.all(dialled.map((each) => each.closed));
-    await new Promise((resolve) => setTimeout(resolve, 50));
+  it('serves an address that holds every connection, by closing its oldest', async () => {
+    const oldest = dial();
+    await once(oldest.socket, 'connect');
+    for (let open = 1; open < 1000; open++) await once(dial().socket, 'connect');
     expect((await node.call('public', 'GET', '/health/live')).status).toBe(200);
+    await oldest.closed;
   });
 });
 

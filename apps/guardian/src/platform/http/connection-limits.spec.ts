@@ -15,7 +15,7 @@ class FakeSocket extends EventEmitter {
 }
 
 const setUp = (behindProxy = false) => {
-  const limits = new ConnectionLimits({ file: { behindProxy, loopbackRateFactor: 100 } } as never);
+  const limits = new ConnectionLimits({ file: { behindProxy } } as never);
   const server = new EventEmitter();
   limits.guard(server as never);
   const connect = (address: string): FakeSocket => {
@@ -35,11 +35,24 @@ const setUp = (behindProxy = false) => {
 };
 
 describe('when there are too many connections', () => {
-  it('limits each IPv4 address or IPv6 /64 separately', () => {
-    const { refused } = setUp();
-    expect(refused('2001:db8::1', 60)).toBe(0);
-    expect(refused('2001:db8::2', 60)).toBe(20);
-    expect(refused('::ffff:192.0.2.1', 100) + refused('::ffff:192.0.2.2', 100)).toBe(0);
+  it('gives a meeting of 300 phones at one address three connections each', () => {
+    const { connect } = setUp();
+    expect(Array.from({ length: 900 }, () => connect('192.0.2.1')).filter(({ isRefused }) => isRefused)).toEqual([]);
+  });
+
+  it('takes back all but its share from an IPv6 /64 that fills the listener, oldest first', () => {
+    const { connect, refused } = setUp();
+    const held = Array.from({ length: 1000 }, (_, at) => connect(`2001:db8::${at.toString(16)}`));
+    for (let at = 0; at < 9; at++) expect(refused(`192.0.2.${String(at)}`, 100)).toBe(0);
+    expect(held.map(({ isRefused }) => isRefused)).toEqual(held.map((_, at) => at < 900));
+    expect(refused('192.0.2.200', 1)).toBe(1);
+  });
+
+  it('lets an owner connect while a stranger at her own address holds every connection', () => {
+    const { connect, request } = setUp();
+    const held = Array.from({ length: 1000 }, () => connect('192.0.2.1'));
+    for (const socket of held) request(socket);
+    expect([connect('192.0.2.1').isRefused, held.filter(({ isRefused }) => isRefused).length]).toEqual([false, 1]);
   });
 
   it("closes the longest-idle connection for a new one, but never a busy one or a peer's", () => {
@@ -66,7 +79,7 @@ describe('when there are too many connections', () => {
 
   it('accepts new connections when accepted ones close', () => {
     const { connect } = setUp();
-    const open = Array.from({ length: 100 }, () => connect('192.0.2.1'));
+    const open = Array.from({ length: 1000 }, (_, at) => connect(`192.0.2.${String(at % 20)}`));
     const late = connect('192.0.2.1');
     expect(late.isRefused).toBe(true);
     // Closing a refused connection frees no slot.
@@ -77,8 +90,9 @@ describe('when there are too many connections', () => {
     expect(connect('192.0.2.1').isRefused).toBe(true);
   });
 
-  it('applies only the total limit behind a proxy', () => {
-    expect(setUp(true).refused('10.0.0.1', 1100)).toBe(100);
-    expect(setUp(true).refused('192.0.2.1', 1100)).toBe(1000);
+  it('closes none of a proxy’s busy connections, which carry other clients’ requests', () => {
+    const { connect } = setUp(true);
+    const open = Array.from({ length: 1100 }, () => connect('10.0.0.1'));
+    expect(open.map(({ isRefused }) => isRefused)).toEqual(open.map((_, at) => at >= 1000));
   });
 });

@@ -1,7 +1,7 @@
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import { lruCache } from '@wardkeep/crypto/internal';
-import { isLoopback, NodeConfig } from '../config/node-config.js';
+import type { NodeConfig } from '../config/node-config.js';
 import { peerOf } from './client-address.js';
 import { guardPipelining } from './pipelining.js';
 import { matchProxies } from './trusted-proxies.js';
@@ -10,14 +10,24 @@ import { matchProxies } from './trusted-proxies.js';
 const MAX_CONNECTIONS = 1000;
 /** Additional connections reserved for addresses from which peers have authenticated. */
 const PEERS_RESERVE = 200;
-/** Does not apply to a trusted proxy, which must enforce its own limit. */
-const MAX_PER_ADDRESS = 100;
+/** An address can have more only while the listener has room. A trusted proxy must enforce its own limit. */
+const SHARE_PER_ADDRESS = 100;
 /** Maximum peer addresses to track; more than a federation uses. */
 const MAX_PEERS = 256;
 
+/** One listener's connections. */
+interface Connections {
+  total: number;
+  /** Oldest first. */
+  readonly byAddress: Map<string, Set<Socket>>;
+  /** Clients' connections that are between two requests, longest idle first. */
+  readonly idle: Set<Socket>;
+}
+
 /**
- * Limits open connections per listener and per address. A full listener closes its longest-idle connection to make room,
- * so that clients that have finished do not shut out a veto. Other excess connections are closed unread.
+ * Limits open connections per listener. One address may use all the room that others leave, because it may be a whole meeting.
+ * A full listener closes a connection to make room, so that nobody shuts out a veto by holding connections, even at the owner's
+ * own address. If none may be closed, the new one is closed unread.
  */
 export class ConnectionLimits {
   readonly #peers = lruCache<string, true>(MAX_PEERS);
@@ -31,31 +41,21 @@ export class ConnectionLimits {
 
   /** Applies the limits to a network listener. */
   guard(server: Server): void {
-    const open = new Map<string, number>();
-    const idle = this.#trackIdle(server);
+    const open: Connections = { total: 0, byAddress: new Map(), idle: this.#trackIdle(server) };
     const isProxy = matchProxies(this.config.file);
-    let total = 0;
     guardPipelining(server);
     server.on('connection', (socket: Socket) => {
       const address = peerOf({ socket });
-      const ofAddress = open.get(address) ?? 0;
-      const max = isProxy(socket.remoteAddress) ? MAX_CONNECTIONS : this.#maxFor(address);
-      if (ofAddress >= max || (total >= this.#maxTotal(address) && !closeOldest(idle))) {
+      if (open.total >= this.#maxTotal(address) && !makeRoom(open)) {
         socket.destroy();
         return;
       }
-      total += 1;
-      open.set(address, ofAddress + 1);
-      socket.once('close', () => {
-        total -= 1;
-        const left = (open.get(address) ?? 0) - 1;
-        if (left > 0) open.set(address, left);
-        else open.delete(address);
-      });
+      open.total += 1;
+      socket.once('close', () => (open.total -= 1));
+      if (!isProxy(socket.remoteAddress)) trackAddress(open, socket, address);
     });
   }
 
-  /** Returns the live set of clients' connections that are between two requests, longest idle first. */
   #trackIdle(server: Server): Set<Socket> {
     const idle = new Set<Socket>();
     const seen = new WeakSet<Socket>();
@@ -73,16 +73,28 @@ export class ConnectionLimits {
   #maxTotal(address: string): number {
     return this.#peers.has(address) ? MAX_CONNECTIONS + PEERS_RESERVE : MAX_CONNECTIONS;
   }
-
-  #maxFor(address: string): number {
-    return isLoopback(address) ? MAX_PER_ADDRESS * this.config.file.loopbackRateFactor : MAX_PER_ADDRESS;
-  }
 }
 
-function closeOldest(idle: Set<Socket>): boolean {
-  const [oldest] = idle;
-  if (oldest === undefined) return false;
-  idle.delete(oldest);
+function trackAddress({ byAddress }: Connections, socket: Socket, address: string): void {
+  const sockets = byAddress.get(address) ?? new Set();
+  byAddress.set(address, sockets.add(socket));
+  socket.once('close', () => {
+    if (sockets.delete(socket) && sockets.size === 0) byAddress.delete(address);
+  });
+}
+
+/** Closes the longest-idle connection, or else the oldest one of the address that is furthest over its share. */
+function makeRoom({ byAddress, idle }: Connections): boolean {
+  const [longestIdle] = idle;
+  if (longestIdle !== undefined) {
+    idle.delete(longestIdle);
+    longestIdle.destroy();
+    return true;
+  }
+  const most = [...byAddress.values()].reduce((a, b) => (b.size > a.size ? b : a), new Set<Socket>());
+  const [oldest] = most;
+  if (oldest === undefined || most.size <= SHARE_PER_ADDRESS) return false;
+  most.delete(oldest);
   oldest.destroy();
   return true;
 }
