@@ -31,6 +31,7 @@ export * from './hpke.js';
 export * from './jcs-body.js';
 export * from './jcs.js';
 export * from './kem.js';
+export * from './large-bytes.js';
 export * from './lru-cache.js';
 export * from './memoize.js';
 export * from './merkle.js';

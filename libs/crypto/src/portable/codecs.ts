@@ -28,13 +28,13 @@ function ifCorrect<Input, Output>(
   return String(attempt(sample)) === String(ours(sample)) ? (input: Input) => attempt(input) ?? ours(input) : ours;
 }
 
-export const encodeBase64url = ifCorrect(
+export const encodeBase64url = ifCorrect<Uint8Array, string>(
   toBase64 && ((bytes: Uint8Array) => toBase64.call(bytes, URL_SAFE)),
   own.encodeBase64url,
   Uint8Array.of(1, 0xfb, 0xff, 0, 0x80).subarray(1),
 );
 
-export const decodeBase64url = ifCorrect(
+export const decodeBase64url = ifCorrect<string, own.Bytes>(
   fromBase64 &&
     ((text: string) => {
       const bytes = fromBase64(text, URL_SAFE);

@@ -1,7 +1,9 @@
 /** Creates a backup version on the owner's device (docs/protocol/backups.md). */
 import {
   aeadOverhead,
+  consumeBytes,
   encodeBase64url,
+  padmeLength,
   padPadme,
   sealAead,
   SecretBytes,
@@ -12,7 +14,7 @@ import {
   pause,
 } from '@wardkeep/crypto/internal';
 import type { ClaimParcel } from '../encryption/attached-parcels.js';
-import { encodeBundle, maxSecretBytes, type BackupSecret } from '../encryption/bundle.js';
+import { maxSecretBytes, prepareBundle, type BackupSecret, type BundleEncoding } from '../encryption/bundle.js';
 import { headerHash, manifestMac, payloadAad } from '../encryption/header.js';
 import { identityDigest, LOOKUP_VERSION, type LookupId } from '../encryption/identity/lookup-id.js';
 import { requireDistinctMemorables } from '../encryption/memorable/normalize-memorable.js';
@@ -71,6 +73,13 @@ export interface SealedBackup {
 
 const KEY_BYTES = 32;
 const NONCE_BYTES = 32;
+/** From this size on, the upload takes far longer than the Argon2id calls. */
+const LARGE_BYTES = 1024 * 1024;
+
+const sizeOf = (secrets: readonly BackupSecret[]): number => secrets.reduce((sum, { bytes }) => sum + bytes.length, 0);
+
+/** Whether a version's Argon2id calls run in turn. Running them at once saves a little time, but each needs 64 MiB. */
+export const stretchesInTurn = (secrets: readonly BackupSecret[]): boolean => sizeOf(secrets) >= LARGE_BYTES;
 
 /**
  * Encrypts, shares and signs one backup version. Costs one Argon2id call per path.
@@ -92,12 +101,16 @@ export async function sealBackupWithClaimKey(
   if (asked.length === 0) throw new ProtocolError('MANIFEST_INVALID', 'a backup must have at least one path');
   requireDistinctMemorables(asked.map(([, path]) => path.memorable));
   // Reject an oversized payload before the expensive steps.
-  const bundle = paddedBundle(input);
+  const bundle = checkedBundle(input);
   const dek = SecretBytes.random(rng, KEY_BYTES);
   const nonce = rng.bytes(NONCE_BYTES);
   // Argon2id runs off this thread, while the secret sharing runs on it.
-  const preparing = Promise.all(asked.map(async ([path, wanted]) => preparePath(path, wanted, config, rng, suite)));
-  const [prepared, lookupId] = await Promise.all([preparing, input.lookupId]);
+  const preparing = [];
+  for (const [path, wanted] of asked) {
+    if (stretchesInTurn(input.secrets)) await Promise.all([input.lookupId, ...preparing]);
+    preparing.push(preparePath(path, wanted, config, rng, suite));
+  }
+  const [prepared, lookupId] = await Promise.all([Promise.all(preparing), input.lookupId]);
   const locked = await Promise.all(
     prepared.map(async (path) => {
       await pause();
@@ -106,8 +119,9 @@ export async function sealBackupWithClaimKey(
   );
   const header = headerOf(input, lookupId, nonce, locked);
   const hash = headerHash(config.federationId, header);
-  const payload = sealAead(dek.reveal(), bundle, payloadAad(hash), rng);
-  bundle.fill(0);
+  // Written only now, when Argon2id has returned its memory.
+  const padded = consumeBytes(bundle.write(), padPadme);
+  const payload = consumeBytes(padded, (plaintext) => sealAead(dek.reveal(), plaintext, payloadAad(hash), rng));
   const split = await Promise.all(locked.map(async (path) => splitKey(path, dek, hash, config, rng)));
   dek.wipe();
   const manifest = await inSteps(() => signManifest(input, header, split, payload));
@@ -148,10 +162,18 @@ function headerOf(
   };
 }
 
-/** Returns the padded plaintext; the caller wipes it. */
-function paddedBundle({ ownerKey, origin, paths, secrets, label, issuedAt, membership }: BackupToSeal): Uint8Array {
+/** @throws ProtocolError PAYLOAD_TOO_LARGE, BUNDLE_INVALID */
+function checkedBundle({
+  ownerKey,
+  origin,
+  paths,
+  secrets,
+  label,
+  issuedAt,
+  membership,
+}: BackupToSeal): BundleEncoding {
   const maxBytes = membership.policies.payloadBytes;
-  const size = secrets.reduce((sum, { bytes }) => sum + bytes.length, 0);
+  const size = sizeOf(secrets);
   const tooLarge = (): ProtocolError =>
     new ProtocolError(
       'PAYLOAD_TOO_LARGE',
@@ -161,12 +183,9 @@ function paddedBundle({ ownerKey, origin, paths, secrets, label, issuedAt, membe
   const planKey = planKeyOf(ownerKey, backupIdOf(origin), suiteToSeal(membership), lockOf(paths));
   const { inheritance } = paths;
   const executorPhrase = inheritance?.unlock === 'phrase' ? inheritance.memorable : null;
-  const bundle = encodeBundle({ secrets, label, planKey, executorPhrase, createdAt: issuedAt });
+  const bundle = prepareBundle({ secrets, label, planKey, executorPhrase, createdAt: issuedAt });
   planKey.wipe();
-  const padded = padPadme(bundle);
-  bundle.fill(0);
-  if (padded.length + aeadOverhead <= maxBytes) return padded;
-  padded.fill(0);
+  if (padmeLength(bundle.length + 1) + aeadOverhead <= maxBytes) return bundle;
   throw tooLarge();
 }
 

@@ -67,22 +67,26 @@ function startOfPdf(bytes: Uint8Array): number {
 /** The largest document, in bytes before encryption. */
 export const MAX_EVIDENCE_BYTES = LIMITS.evidenceBytes - aeadOverhead;
 
+/** @throws ProtocolError EVIDENCE_TOO_LARGE; CLAIM_INVALID for an unsupported media type */
+export function requireSealableEvidence(mediaType: EvidenceInput['mediaType'], length: number): void {
+  if (length > MAX_EVIDENCE_BYTES) {
+    throw new ProtocolError('EVIDENCE_TOO_LARGE', `evidence must be at most ${MAX_EVIDENCE_BYTES} bytes`);
+  }
+  if (!evidenceItem.shape.mediaType.safeParse(mediaType).success)
+    throw new ProtocolError('CLAIM_INVALID', 'evidence must be a PDF, PNG or JPEG');
+}
+
 /**
  * Encrypts an evidence file under a fresh key.
  *
- * @throws ProtocolError EVIDENCE_TOO_LARGE; CLAIM_INVALID for an unsupported media type
+ * @throws ProtocolError as {@link requireSealableEvidence}
  */
 export function sealEvidence(input: EvidenceInput, rng: Rng): SealedEvidence {
-  const size = input.bytes.length + aeadOverhead;
-  if (size > LIMITS.evidenceBytes) {
-    throw new ProtocolError('EVIDENCE_TOO_LARGE', `evidence must be at most ${MAX_EVIDENCE_BYTES} bytes`);
-  }
-  if (!evidenceItem.shape.mediaType.safeParse(input.mediaType).success)
-    throw new ProtocolError('CLAIM_INVALID', 'evidence must be a PDF, PNG or JPEG');
+  requireSealableEvidence(input.mediaType, input.bytes.length);
   const key = rng.bytes(KEY_BYTES);
   const ciphertext = sealAead(key, input.bytes, AAD, rng);
   const { mediaType, kind = 'identity' } = input;
-  const item = { digest: evidenceDigest(ciphertext), size, mediaType, kind };
+  const item = { digest: evidenceDigest(ciphertext), size: ciphertext.length, mediaType, kind };
   return { item, key: encodeBase64url(key), ciphertext };
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { aeadOverhead, padmeLength, SecretBytes } from '@wardkeep/crypto/internal';
+import { aeadOverhead, encodeBase64url, padmeLength, SecretBytes } from '@wardkeep/crypto/internal';
 import * as fc from 'fast-check';
 import { encodeBundle, maxSecretBytes, parseBundle } from './bundle.js';
 import { backupOf, federationOf } from '../backups/enrolment.fixture.js';
@@ -81,4 +81,24 @@ describe('the maximum secret size', () => {
       });
     },
   );
+});
+
+it('writes large secrets as the JSON that other readers expect, and reads them back', () => {
+  const contents = [new Uint8Array(100_001).fill(250), Uint8Array.of(1), new Uint8Array(70_000).fill(3)];
+  const label = 'é","bytes":"';
+  const secrets = contents.map((bytes) => ({ label, kind: 'file', bytes: SecretBytes.from(bytes) }));
+  const json = encodeBundle({
+    secrets,
+    planKey: SecretBytes.from(new Uint8Array(32)),
+    executorPhrase: null,
+    createdAt: 1,
+  });
+  const entries = contents.map((bytes) => ({ label, kind: 'file', bytes: encodeBase64url(bytes) }));
+  const expected = { version: 1, secrets: entries, planKey: 'A'.repeat(43), executorPhrase: null, createdAt: 1 };
+  expect(new TextDecoder().decode(json)).toBe(JSON.stringify(expected));
+  expect(parseBundle(json).secrets.map(({ bytes }, at) => bytes.equals(secrets[at]!.bytes))).toEqual([
+    true,
+    true,
+    true,
+  ]);
 });

@@ -1,6 +1,9 @@
 /** The bundle: a backup's plaintext, with the secrets and the data needed to enrol the next version. */
 import {
   aeadOverhead,
+  base64urlLength,
+  base64urlPieces,
+  consumeBytes,
   decodeBase64url,
   encodeBase64url,
   fromUtf8,
@@ -12,6 +15,7 @@ import {
 import { ProtocolError } from '../errors.js';
 import { LIMITS } from '../limits.js';
 import { base64urlOf, base64urlUpTo, lineField, timestampField } from '../statements/fields.js';
+import { parseLargeJson } from './large-json.js';
 import { MEMORABLE_MAXIMUM_BYTES } from './memorable/normalize-memorable.js';
 import * as z from 'zod';
 
@@ -53,7 +57,7 @@ const bundleSchema = z.strictObject({
       z.strictObject({
         label: labelField,
         kind: z.string().regex(KIND, { error: 'must be 1 to 32 characters a-z, 0-9 and -' }),
-        bytes: base64urlUpTo(LIMITS.payloadBytes),
+        bytes: z.union([base64urlUpTo(LIMITS.payloadBytes), z.instanceof(Uint8Array)]),
       }),
     )
     .min(1)
@@ -74,25 +78,55 @@ export function maxSecretBytes(payloadBytes: number): number {
   return Math.max(0, Math.floor(((fits - BUNDLE_OVERHEAD_BYTES) * 3) / 4));
 }
 
+/** A bundle that is checked and measured, but not yet written. */
+export interface BundleEncoding {
+  readonly length: number;
+  /** @returns UTF-8 JSON; the caller wipes it */
+  readonly write: () => Bytes;
+}
+
+/** Precedes each secret in the JSON. A quote inside a label is escaped, so no label contains this. */
+const BEFORE_SECRET = '"bytes":"';
+
 /**
- * Encodes a bundle for padding and encryption.
+ * Prepares a bundle's encoding. The secrets go straight into its bytes, and never into one string, which could not be freed.
  *
- * @returns UTF-8 JSON; the caller wipes it
  * @throws ProtocolError BUNDLE_INVALID when a label, a kind or the number of secrets is out of bounds
  */
-export function encodeBundle(bundle: Bundle): Bytes {
-  const value = {
+export function prepareBundle(bundle: Bundle): BundleEncoding {
+  const outline = {
     version: 1,
-    secrets: [
-      ...bundle.secrets.map(({ label, kind, bytes }) => ({ label, kind, bytes: encodeBase64url(bytes.reveal()) })),
-      ...labelEntries(bundle),
-    ],
+    secrets: [...bundle.secrets.map(({ label, kind }) => ({ label, kind, bytes: '' })), ...labelEntries(bundle)],
     planKey: encodeBase64url(bundle.planKey.reveal()),
     executorPhrase: bundle.executorPhrase === null ? null : encodeBase64url(bundle.executorPhrase.reveal()),
     createdAt: bundle.createdAt,
   };
-  return utf8(JSON.stringify(check(value)));
+  const around = JSON.stringify(check(outline)).replaceAll(BEFORE_SECRET, '$&\n').split('\n');
+  const secrets = bundle.secrets.map(({ bytes }) => bytes.reveal());
+  const outlineBytes = consumeBytes(utf8(around.join('')), (bytes) => bytes.length);
+  const length = secrets.reduce((sum, secret) => sum + base64urlLength(secret.length), outlineBytes);
+  const write = (): Bytes => {
+    const json = new Uint8Array(length);
+    let at = 0;
+    const append = (text: string): void =>
+      consumeBytes(utf8(text), (bytes) => {
+        json.set(bytes, at);
+        at += bytes.length;
+      });
+    for (const [index, text] of around.entries()) {
+      append(text);
+      for (const piece of base64urlPieces(secrets[index] ?? new Uint8Array())) append(piece);
+    }
+    return json;
+  };
+  return { length, write };
 }
+
+/**
+ * @returns UTF-8 JSON; the caller wipes it
+ * @throws ProtocolError as {@link prepareBundle}
+ */
+export const encodeBundle = (bundle: Bundle): Bytes => prepareBundle(bundle).write();
 
 function labelEntries({ label = '', secrets }: Bundle) {
   const [first] = secrets;
@@ -101,12 +135,15 @@ function labelEntries({ label = '', secrets }: Bundle) {
   return [{ ...LABEL_ENTRY, bytes: encodeBase64url(utf8(label)) }];
 }
 
+const bytesOf = (field: string | Uint8Array): Uint8Array =>
+  typeof field === 'string' ? decodeBase64url(field) : field;
+
 /** An entry that holds no valid label stays a secret. */
 function findLabel(entries: z.infer<typeof bundleSchema>['secrets']): string | undefined {
   const last = entries.at(-1);
   if (entries.length < 2 || last?.kind !== LABEL_ENTRY.kind) return undefined;
   try {
-    return labelField.parse(fromUtf8(decodeBase64url(last.bytes)));
+    return labelField.parse(fromUtf8(bytesOf(last.bytes)));
   } catch {
     return undefined;
   }
@@ -120,7 +157,7 @@ function findLabel(entries: z.infer<typeof bundleSchema>['secrets']): string | u
 export function parseBundle(bytes: Uint8Array): Bundle {
   let raw: unknown;
   try {
-    raw = JSON.parse(fromUtf8(bytes));
+    raw = parseLargeJson(bytes, (key) => key === 'bytes');
   } catch {
     throw new ProtocolError('BUNDLE_INVALID', 'bundle is not json in utf-8');
   }
@@ -129,7 +166,10 @@ export function parseBundle(bytes: Uint8Array): Bundle {
   const secrets = label === undefined ? entries : entries.slice(0, -1);
   return {
     ...(label !== undefined && { label }),
-    secrets: secrets.map((secret) => ({ ...secret, bytes: SecretBytes.from(decodeBase64url(secret.bytes)) })),
+    secrets: secrets.map((secret) => ({
+      ...secret,
+      bytes: consumeBytes(bytesOf(secret.bytes), (each) => SecretBytes.from(each)),
+    })),
     planKey: SecretBytes.from(decodeBase64url(planKey)),
     executorPhrase: executorPhrase === null ? null : SecretBytes.from(decodeBase64url(executorPhrase)),
     createdAt,

@@ -1,6 +1,7 @@
 /** Decrypts a backup from the shares that guardians released (docs/protocol/encryption.md). */
 import {
   combineShards,
+  consumeBytes,
   CryptoError,
   decodeBase64url,
   encodeBase64url,
@@ -78,13 +79,7 @@ export async function openBackup(released: ReleasedBackup): Promise<Bundle> {
     encryptedKey,
     aad: encryptedKeyAad(path, hash),
   });
-  const plaintext = unpadPadme(padded);
-  try {
-    return parseBundle(plaintext);
-  } finally {
-    padded.fill(0);
-    plaintext.fill(0);
-  }
+  return consumeBytes(consumeBytes(padded, unpadPadme), parseBundle);
 }
 
 /** Decrypts E and then C. Wipes both keys, also on failure. */

@@ -3,12 +3,15 @@ import {
   type Chunks,
   concatBytes,
   decodeBase64url,
+  discardBytes,
   encodeBase64url,
+  GrowingBytes,
   runningSha256,
   SecretBytes,
 } from '@wardkeep/crypto/internal';
 import type { z } from 'zod';
 import { isEarlyExport, unrestorableExport } from '../early-recognition/early-export.js';
+import { parseLargeJson } from '../encryption/large-json.js';
 import { ProtocolError } from '../errors.js';
 import {
   SHARE_FILE_FORMAT,
@@ -114,7 +117,7 @@ async function readStart(
 async function nextLine(lines: AsyncGenerator<Uint8Array>): Promise<Uint8Array> {
   const next = await lines.next();
   if (next.done === true) throw truncated();
-  return next.value;
+  return new Uint8Array(next.value);
 }
 
 function headerOf(bytes: Uint8Array): ShareFileHeader {
@@ -135,7 +138,7 @@ async function* rowsOf(lines: AsyncGenerator<Uint8Array>, before: readonly Uint8
   let table: SharedTable | null = null;
   let rows = 0;
   for await (const line of lines) {
-    const value = parse(line);
+    const value = parse(line, table?.areBlobs);
     if (Array.isArray(value)) {
       if (table === null) throw altered();
       rows++;
@@ -162,7 +165,7 @@ function tableOf({ table: name, columns }: z.infer<typeof shareFileTable>): Shar
 function cellsOf(values: readonly unknown[], { columns, areBlobs }: SharedTable): ShareCell[] {
   if (values.length !== columns.length) throw altered();
   return values.map((value, at) => {
-    if (value === null || typeof value === 'number') return value;
+    if (value === null || typeof value === 'number' || value instanceof Uint8Array) return value;
     if (typeof value !== 'string') throw altered();
     return areBlobs[at] === true ? bytesOf(value) : value;
   });
@@ -184,8 +187,6 @@ function check<S extends z.ZodType>(value: unknown, schema: S): z.infer<S> {
   return parsed.data;
 }
 
-const decoder = new TextDecoder('utf-8', { fatal: true });
-
 /** Far more than any table has columns. A parsed value takes many times the memory of its text. */
 const MAX_LINE_VALUES = 65_536;
 const [QUOTE, BACKSLASH, COMMA, OPEN_LIST, OPEN_OBJECT] = [0x22, 0x5c, 0x2c, 0x5b, 0x7b];
@@ -204,11 +205,14 @@ function hasTooManyValues(line: Uint8Array): boolean {
   return values > MAX_LINE_VALUES;
 }
 
-function parse(line: Uint8Array): unknown {
+const withoutByteOrderMark = (line: Uint8Array): Uint8Array =>
+  line[0] === 0xef && line[1] === 0xbb && line[2] === 0xbf ? line.subarray(3) : line;
+
+function parse(line: Uint8Array, areBlobs: readonly boolean[] = []): unknown {
   if (hasTooManyValues(line))
     throw new ProtocolError('SHARE_FILE_ALTERED', 'share file has a line with too many values: use another copy');
   try {
-    return JSON.parse(decoder.decode(line));
+    return parseLargeJson(withoutByteOrderMark(line), (column) => areBlobs[Number(column)] === true);
   } catch {
     // Omit the cause, which would quote the line.
     throw altered();
@@ -232,23 +236,27 @@ const LINE_FEED = 0x0a;
 const MAX_LINE_BYTES = 64 * 1024 * 1024;
 
 /**
- * Yields each line with its line feed. An unterminated last line is dropped.
+ * Yields each line with its line feed. It is valid until the next is read. An unterminated last line is dropped.
  *
  * @throws ProtocolError SHARE_FILE_ALTERED if a line is longer than the writer can produce
  */
 async function* linesOf(chunks: Chunks): AsyncGenerator<Uint8Array> {
-  let begun: Uint8Array[] = [];
-  let length = 0;
+  let begun = new GrowingBytes();
   for await (const chunk of chunks) {
     let from = 0;
     for (let at = chunk.indexOf(LINE_FEED); at >= 0; at = chunk.indexOf(LINE_FEED, from)) {
       const end = chunk.subarray(from, at + 1);
-      yield begun.length === 0 ? end : concatBytes(...begun, end);
-      [begun, length, from] = [[], 0, at + 1];
+      from = at + 1;
+      if (begun.length === 0) yield end;
+      else {
+        begun.append(end);
+        yield begun.bytes;
+        discardBytes(begun.bytes);
+        begun = new GrowingBytes();
+      }
     }
-    if (from < chunk.length) begun.push(chunk.subarray(from));
-    length += chunk.length - from;
-    if (length > MAX_LINE_BYTES)
+    begun.append(chunk.subarray(from));
+    if (begun.length > MAX_LINE_BYTES)
       throw new ProtocolError('SHARE_FILE_ALTERED', 'share file has a line that is too long');
   }
 }
