@@ -10,7 +10,7 @@ export {
   type TransportRequest,
   type TransportResponse,
 } from './core/transport.js';
-export { readState, type DeviceStore } from './core/state/store.js';
+export { readState, type AttachmentStore, type DeviceStore } from './core/state/store.js';
 export type { DeviceState } from './core/state/device-state.js';
 export type { StoredBackup } from './core/state/enrolment-state.js';
 export { exportState, importState } from './transfer/export-state.js';
@@ -151,7 +151,8 @@ export {
   type VersionReport,
 } from './claimant/claim-status.js';
 export type { ClaimSummary, GuardianDecision } from './claimant/claim/claim-summary.js';
-export type { DocumentInput, DocumentStatus, EvidenceReport } from './claimant/claim/documents.js';
+export type { DocumentStatus, EvidenceReport } from './claimant/claim/documents.js';
+export type { DocumentInput } from './claimant/claim/save-documents.js';
 export type { HeirsBackupStatus, JoinedHeir } from './claimant/claim/heirs-status.js';
 export { waitForClaimNews } from './claimant/claim-news.js';
 export { finishRecovery, type FinishRecoveryInput } from './claimant/finish-recovery.js';

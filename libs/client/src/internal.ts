@@ -16,6 +16,7 @@ export * from './claimant/claim-status.js';
 export * from './claimant/claim/blocking-rejection.js';
 export * from './claimant/claim/claim-summary.js';
 export * from './claimant/claim/documents.js';
+export * from './claimant/claim/save-documents.js';
 export * from './claimant/claim/heirs-status.js';
 export * from './claimant/claim/outlook.js';
 export * from './claimant/claim/pauses.js';

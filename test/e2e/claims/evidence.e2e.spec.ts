@@ -1,6 +1,6 @@
 // @tier full
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { addEvidence, openClaim, sendEvidence, UnreachableError } from '@wardkeep/client/internal';
+import { addEvidence, findStoredBytes, openClaim, sendEvidence, UnreachableError } from '@wardkeep/client/internal';
 import { encodeBase64url, generateSealingKeyPair, generateSigningKeyPair, systemRng } from '@wardkeep/crypto/internal';
 import { FRAME_TYPE, parseEnvelopeOf, sealEvidence, type SealingKeyText } from '@wardkeep/protocol/internal';
 import '@wardkeep/testing';
@@ -57,7 +57,7 @@ describe('when strangers open claims', () => {
     }
     const raw = await RawClaimant.of(device);
     const [{ item, content } = { item: undefined, content: null }] = raw.stored.documents;
-    const payload = Buffer.from(content ?? '', 'base64url');
+    const payload = (await findStoredBytes(device, content!))!;
     const sent = raw.api(1).evidence({ claimId: raw.claimId, digest: item?.digest ?? '', payload });
     expect(await failureOf(sent)).toBe('RefusedError ADMISSION_NEEDED');
     await admit(2, claimId);

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { makeFolder } from '@wardkeep/client/internal/make-folder';
-import { decodeBase64url } from '@wardkeep/crypto/internal';
+import { discardBytes } from '@wardkeep/crypto/internal';
 import { CASE_FILTERS, hasUnusedOverride } from '@wardkeep/operator';
 import { VOTE_REASONS } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
@@ -227,10 +227,11 @@ async function saveEvidence(node: NodeConsole, claimId: string, folder: string):
   const files: string[] = [];
   const written = new NewFiles();
   try {
-    for (const [at, { digest }] of evidence.filter(({ isHere }) => isHere).entries()) {
-      const { mediaType, content } = await node.send('evidence', { params: { claimId, digest } });
+    for (const [at, { digest, mediaType }] of evidence.filter(({ isHere }) => isHere).entries()) {
+      const content = await node.download('evidenceFile', { params: { claimId, digest } });
       const file = join(folder, `evidence-${String(at + 1)}.${EXTENSIONS.get(mediaType) ?? 'bin'}`);
-      await written.add(file, decodeBase64url(content));
+      await written.add(file, content);
+      discardBytes(content);
       files.push(file);
     }
     await written.commit();

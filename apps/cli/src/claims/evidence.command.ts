@@ -1,5 +1,12 @@
 import { addEvidence, type DocumentInput, readDocument } from '@wardkeep/client/internal';
-import { EVIDENCE_KINDS, type PdfDoubt, LIMITS, MAX_EVIDENCE_BYTES } from '@wardkeep/protocol/internal';
+import { discardBytes } from '@wardkeep/crypto/internal';
+import {
+  EVIDENCE_KINDS,
+  type EvidenceInput,
+  type PdfDoubt,
+  LIMITS,
+  MAX_EVIDENCE_BYTES,
+} from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { basename } from 'node:path';
 import * as z from 'zod';
@@ -45,18 +52,22 @@ export function defineAddEvidence(group: Command, session: Session): void {
  * Reads documents, accepting only the formats that guardians can view: PDF, PNG and JPEG. Strips image metadata, and
  * warns on standard error of a PDF that may not open.
  */
-export async function readEvidence(files: readonly string[], terminal: Terminal): Promise<DocumentInput[]> {
+export async function readEvidence(
+  files: readonly string[],
+  terminal: Terminal,
+): Promise<(DocumentInput & EvidenceInput)[]> {
   if (files.length > LIMITS.evidenceFiles) {
     throw new CliError('FILE_INVALID', `evidence must be at most ${String(LIMITS.evidenceFiles)} files`);
   }
-  const evidence: DocumentInput[] = [];
+  const evidence: (DocumentInput & EvidenceInput)[] = [];
   for (const file of files) {
     const bytes = await readInput(file, terminal, 'evidence', MAX_EVIDENCE_BYTES);
-    const read = readDocument(Uint8Array.from(bytes));
+    const read = readDocument(bytes);
     if (read === 'type') throw new CliError('FILE_INVALID', `evidence file ${file} must be a PDF, PNG or JPEG`);
     if (read === 'damaged') {
       throw new CliError('FILE_INVALID', `image ${file} is damaged, so its metadata cannot be removed: save it again`);
     }
+    if (read.input.bytes !== bytes) discardBytes(bytes);
     const name = basename(file);
     for (const doubt of read.doubts) terminal.err(`Warning about “${name}”: ${ADVICE[doubt]}\n`);
     evidence.push({ ...read.input, name });

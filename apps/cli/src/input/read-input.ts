@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { open } from 'node:fs/promises';
-import { SecretBytes } from '@wardkeep/crypto/internal';
+import { consumeBytes, SecretBytes } from '@wardkeep/crypto/internal';
 import { LIMITS, maxSecretBytes } from '@wardkeep/protocol/internal';
 import { CliError } from '../command/cli-error.js';
 import { type Terminal, readUpTo } from '../terminal/terminal.js';
@@ -41,6 +41,9 @@ export async function readInput(
 async function readFile(path: string): Promise<Buffer> {
   const file = await open(path);
   try {
+    const found = await file.stat();
+    // Only a pipe or a device needs reading in chunks, which are a second copy.
+    if (found.isFile() && found.size > 0 && found.size <= MAX_INPUT_BYTES) return await file.readFile();
     return await readUpTo(file.createReadStream({ autoClose: false }), MAX_INPUT_BYTES);
   } finally {
     await file.close();
@@ -62,7 +65,5 @@ export function requireOneStandardInput(...files: (string | undefined)[]): void 
 export async function readSecretFile(file: string, terminal: Terminal): Promise<SecretBytes> {
   const bytes = await readInput(file, terminal, 'secret', maxSecretBytes(LIMITS.payloadBytes));
   if (bytes.length === 0) throw new CliError('FILE_INVALID', 'secret file must not be empty');
-  const secret = SecretBytes.from(bytes);
-  bytes.fill(0);
-  return secret;
+  return consumeBytes(bytes, (read) => SecretBytes.from(read));
 }

@@ -39,14 +39,9 @@ export class NodeConsole {
     ...request: RequestArguments<AdminRequest<Name>>
   ): Promise<AdminResponse<Name>>;
   async send(name: AdminRoute, values: PathValues & { readonly body?: unknown } = {}): Promise<unknown> {
-    await rejectEarlyNode(this.folder, async () =>
-      parseJson((await this.#exchange(ADMIN_API.card.method, ADMIN_API.card.path, undefined)).text),
-    );
     const route: RouteDeclaration = ADMIN_API[name];
     const path = pathTo(route, values);
-    const { status, text } = await this.#exchange(route.method, path, values.body);
-    const json = parseJson(text);
-    if (status >= 400) throw errorOf(status, json);
+    const json = parseJson(await this.#call(route, values));
     if (route.response === undefined) return null;
     const parsed = route.response.safeParse(json);
     if (parsed.success) return parsed.data;
@@ -57,7 +52,29 @@ export class NodeConsole {
     );
   }
 
-  #exchange(method: string, path: string, body: unknown): Promise<{ status: number; text: string }> {
+  /**
+   * As {@link send}, for a route that responds with a file.
+   *
+   * @returns bytes that belong to the caller
+   */
+  async download<Name extends AdminRoute>(
+    name: Name,
+    ...request: RequestArguments<AdminRequest<Name>>
+  ): Promise<Buffer>;
+  download(name: AdminRoute, values: PathValues = {}): Promise<Buffer> {
+    return this.#call(ADMIN_API[name], values);
+  }
+
+  async #call(route: RouteDeclaration, values: PathValues & { readonly body?: unknown }): Promise<Buffer> {
+    await rejectEarlyNode(this.folder, async () =>
+      parseJson((await this.#exchange(ADMIN_API.card.method, ADMIN_API.card.path, undefined)).bytes),
+    );
+    const { status, bytes } = await this.#exchange(route.method, pathTo(route, values), values.body);
+    if (status >= 400) throw errorOf(status, parseJson(bytes));
+    return bytes;
+  }
+
+  #exchange(method: string, path: string, body: unknown): Promise<{ status: number; bytes: Buffer }> {
     const content = body === undefined ? undefined : Buffer.from(JSON.stringify(body));
     const headers = content && { 'content-type': 'application/json', 'content-length': String(content.length) };
     return new Promise((done, fail) => {
@@ -70,7 +87,7 @@ export class NodeConsole {
             sent.destroy(new CliError('ANSWER_INVALID', "the node's response is too large"));
           chunks.push(chunk);
         });
-        response.on('end', () => done({ status: response.statusCode ?? 0, text: Buffer.concat(chunks).toString() }));
+        response.on('end', () => done({ status: response.statusCode ?? 0, bytes: Buffer.concat(chunks) }));
         response.on('error', fail);
       });
       sent.on('timeout', () => sent.destroy(new CliError('ANSWER_INVALID', 'the node did not respond in time')));
@@ -87,10 +104,10 @@ export class NodeConsole {
   }
 }
 
-function parseJson(text: string): unknown {
-  if (text === '') return null;
+function parseJson(bytes: Buffer): unknown {
+  if (bytes.length === 0) return null;
   try {
-    return JSON.parse(text);
+    return JSON.parse(bytes.toString());
   } catch {
     return undefined;
   }

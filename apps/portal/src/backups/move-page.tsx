@@ -14,11 +14,16 @@ import { MoveResult } from '../transfer/move-result.js';
 /** A file that is not text still fills the field, so that submitting it explains what is wrong. */
 const decode = (bytes: ArrayBuffer): string => skimText(new Uint8Array(bytes));
 
+/** A key file that holds unsent documents has megabytes, which a phone cannot lay out. The field then shows only its start. */
+const MAX_SHOWN_CHARACTERS = 1_000_000;
+const START_CHARACTERS = 200;
+
 /** Only she fills these fields. Keys in a link or a message could be any page's. */
 function Import({ onDone }: { readonly onDone: (imported: ImportPreview) => void }): React.JSX.Element {
   const { t } = useTranslation('later');
   const [text, setText] = useState('');
   const [passphrase, setPassphrase] = useState('');
+  const isLong = text.length > MAX_SHOWN_CHARACTERS;
   const lock = passphrase === '' ? {} : { passphrase };
   return (
     <ImportForm
@@ -43,7 +48,8 @@ function Import({ onDone }: { readonly onDone: (imported: ImportPreview) => void
         rows={3}
         {...AS_TYPED}
         autoComplete="off"
-        value={text}
+        value={isLong ? `${text.slice(0, START_CHARACTERS)}…` : text}
+        readOnly={isLong}
         onChange={(event) => setText(event.currentTarget.value)}
       />
       <SecretInput

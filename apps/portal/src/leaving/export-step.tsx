@@ -7,7 +7,7 @@ import { useTranslation } from 'react-i18next';
 import { keptIdentities } from '../backups/enrolment/enrolled-identity.js';
 import { useTask } from '../device/use-task.js';
 import { Film } from '../transfer/film.js';
-import { framesOf } from '../transfer/frames.js';
+import { framesOfExport } from '../transfer/frames.js';
 import type { LastExport } from './last-export.js';
 
 interface ExportStepProps {
@@ -38,7 +38,9 @@ export function ExportStep({ federationId, last, onExported }: ExportStepProps):
       setText(exported.text);
     });
   const showCodes = (): void =>
-    void task.run(async (client, options) => setFrames(framesOf((await exportAs('move', client, options)).text)));
+    void task.run(async (client, options) =>
+      setFrames(await framesOfExport(exportAs('move', client, options).then(({ text }) => text))),
+    );
   return (
     <SectionCard title={t('leave.outTitle')} text={t('leave.outText')}>
       {text === null ? (

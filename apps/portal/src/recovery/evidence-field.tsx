@@ -4,10 +4,12 @@ import { type EvidenceInput, MAX_EVIDENCE_BYTES } from '@wardkeep/protocol/inter
 import { ErrorText, Hint, Icon, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type EvidenceFault, readEvidence } from './evidence.js';
+import { type EvidenceFault, readEvidenceFile } from './evidence.js';
 
 /** `name` never leaves this device. */
-export interface ChosenDocument extends ReadDocument {
+export interface ChosenDocument extends Pick<ReadDocument, 'doubts'> {
+  /** A browser can keep a Blob on disk, and the worker gets it without a copy. */
+  readonly input: Omit<EvidenceInput, 'bytes'> & { readonly bytes: Blob };
   readonly name: string;
 }
 
@@ -51,7 +53,7 @@ export function EvidenceField(props: {
     setFault(null);
     const taken = [...documents];
     for (const file of files) {
-      const read = readEvidence(new Uint8Array(await file.arrayBuffer()), already + taken.length);
+      const read = await readEvidenceFile(file, already + taken.length);
       if (typeof read === 'string') setFault(read);
       else taken.push({ ...read, name: file.name, input: kind === undefined ? read.input : { ...read.input, kind } });
     }
@@ -65,7 +67,7 @@ export function EvidenceField(props: {
           <li key={`${String(at)}-${name}`}>
             <span>
               {input.kind === undefined ? null : <strong>{kinds.get(input.kind)}: </strong>}
-              {name} ({format.bytes(input.bytes.length)})
+              {name} ({format.bytes(input.bytes.size)})
             </span>
             <Button
               variant="subtle"

@@ -30,6 +30,13 @@ export function framesOf(text: string): readonly string[] {
   });
 }
 
+/** As {@link framesOf}, for an export that is under way. The library refuses one that is far too long. */
+export const framesOfExport = (exporting: Promise<string>): Promise<readonly string[]> =>
+  exporting.then(framesOf, (error: unknown) => {
+    if (error instanceof Error && 'code' in error && error.code === 'PAYLOAD_TOO_LARGE') return [];
+    throw error;
+  });
+
 export const isFrame = (read: string): boolean => FRAME.test(read);
 
 /** The reassembled text, or null while frames are missing. */

@@ -6,7 +6,7 @@ import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { useTask } from '../device/use-task.js';
 import { Film } from './film.js';
-import { framesOf } from './frames.js';
+import { framesOfExport } from './frames.js';
 
 /** Shows this device's state as QR codes, encrypted with one-time words. */
 export default function ShowPage(): React.JSX.Element {
@@ -18,7 +18,7 @@ export default function ShowPage(): React.JSX.Element {
   const show = (): void => {
     void task.run(async (client, options) => {
       const words = sixWords(systemRng.bytes(32));
-      setShown({ words, frames: framesOf(await client.exportMove(words.join(' '), options)) });
+      setShown({ words, frames: await framesOfExport(client.exportMove(words.join(' '), options)) });
     });
   };
   return (

@@ -1,5 +1,5 @@
 /** The worker's side of the browser client. */
-import type { SecretBytes } from '@wardkeep/crypto/internal';
+import { discardBytes, type SecretBytes } from '@wardkeep/crypto/internal';
 import { expose, wrap } from 'comlink';
 import type { ClientContext } from '../core/index.js';
 import { decodeValue } from './channel/codec.js';
@@ -43,7 +43,7 @@ export function serveClient(end: ChannelEnd, { openStore, isModern, transport }:
       } catch (error) {
         return toMessage(error, true);
       } finally {
-        for (const secret of secrets) secret.wipe();
+        for (const secret of secrets) discardBytes(secret.reveal());
         running.delete(id);
       }
     },

@@ -2,7 +2,8 @@
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import type { ClientContext } from '../core/index.js';
 import { loadClaim } from './claim/claim-session.js';
-import { type DocumentInput, type EvidenceReport, saveDocuments, sealDocuments } from './claim/documents.js';
+import type { EvidenceReport } from './claim/documents.js';
+import { type DocumentInput, saveDocuments } from './claim/save-documents.js';
 import { sendEvidence } from './send-evidence.js';
 
 /** Input to {@link addEvidence}. */
@@ -27,6 +28,6 @@ export interface AddEvidenceInput {
 export async function addEvidence(context: ClientContext, input: AddEvidenceInput): Promise<EvidenceReport> {
   await cryptoReady();
   const { claimId } = await loadClaim(context, input.claimId);
-  await saveDocuments(context, claimId, sealDocuments(context, input.evidence));
+  await saveDocuments(context, claimId, input.evidence);
   return sendEvidence(context, claimId);
 }

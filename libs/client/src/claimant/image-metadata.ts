@@ -1,6 +1,9 @@
 /** Strips image metadata: location, time, device, and thumbnails that may show cropped content. */
 import type { EvidenceInput } from '@wardkeep/protocol/internal';
 
+/** No replacement is longer than its original, except for a missing end marker. */
+export const MOST_ADDED_BYTES = 2;
+
 /**
  * Removes everything from a JPEG or PNG that is not needed to draw it, but keeps its orientation. The image is not
  * re-encoded, so small print stays readable. A PDF is returned unchanged, because editing it would break signatures.
@@ -9,14 +12,13 @@ import type { EvidenceInput } from '@wardkeep/protocol/internal';
  */
 export function withoutMetadata(mediaType: EvidenceInput['mediaType'], bytes: Uint8Array): Uint8Array | null {
   if (mediaType === 'application/pdf') return bytes;
-  // No replacement is longer than its original, except for a missing end marker.
-  const clean = new Uint8Array(bytes.length + 2);
+  const clean = new Uint8Array(bytes.length + MOST_ADDED_BYTES);
   let length = 0;
   const keep: Keep = (part) => {
     clean.set(part, length);
     length += part.length;
   };
-  return (mediaType === 'image/png' ? cleanPng : cleanJpeg)(bytes, keep) ? clean.slice(0, length) : null;
+  return (mediaType === 'image/png' ? cleanPng : cleanJpeg)(bytes, keep) ? clean.subarray(0, length) : null;
 }
 
 type Keep = (part: ArrayLike<number>) => void;

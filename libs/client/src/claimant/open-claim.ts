@@ -42,7 +42,7 @@ import { performAct } from '../owner/acts/send-act.js';
 import { openForClaim } from '../core/refresh-federation.js';
 import { dropClaim } from './drop-claim.js';
 import { findAdmissionCode } from './claim/admission-code.js';
-import { saveDocuments, requireDocumentLimit, sealDocuments, type DocumentInput } from './claim/documents.js';
+import { requireSavable, saveDocuments, type DocumentInput } from './claim/save-documents.js';
 import { acrossEpochs } from '../core/across-epochs.js';
 import { sendEvidence } from './send-evidence.js';
 
@@ -102,8 +102,8 @@ async function openNewClaim(context: ClientContext, input: OpenClaimInput): Prom
 
 async function open(context: ClientContext, input: OpenClaimInput): Promise<ClaimOpened> {
   const federation = await openForClaim(context, input.federationId);
-  const documents = sealDocuments(context, input.evidence ?? []);
-  requireDocumentLimit(documents.length);
+  const documents = input.evidence ?? [];
+  await requireSavable(documents);
   let abandoned: StatementId | null = null;
   const { opened } = await acrossEpochs(
     context,

@@ -5,6 +5,7 @@ import { buildFederation, problem, signAsGuardian } from '@wardkeep/testing';
 import { encodeBase64url } from '@wardkeep/crypto/internal';
 import { claimStatus } from './claim-status.js';
 import { memoryStore, readState, type DeviceStore } from '../core/index.js';
+import { CountingStore } from '../core/state/counting-store.fixture.js';
 import { deviceOf, inviteTo } from '../federation/epoch-transition.fixture.js';
 import { join } from '../federation/join.js';
 import { openClaim } from './open-claim.js';
@@ -135,6 +136,39 @@ describe('when a claimant submits evidence', () => {
     const [list, ...more] = (await readState({ store })).claims[0]!.evidenceLists;
     expect(more).toEqual([]);
     expect(parseEnvelopeOf(list!.evidence, 'evidence').body.configId).toBe(nodes.federation.config.id);
+  });
+
+  describe('that is large', () => {
+    let files: CountingStore['files'];
+    beforeEach(async () => {
+      ({ files } = store = Object.assign(new CountingStore(), { text: await store.load() }));
+      const large = ['a', 'bb', 'ccc'].map((name) => ({ ...pdf(name), bytes: new Uint8Array(300_000) }));
+      await openClaim(device(), { identity: IDENTITY, evidence: large });
+      admitted = new Set([1, 2, 3, 4, 5]);
+    });
+
+    it('keeps it until the last guardian has it, and frees no bytes that a wallet’s transport was given', async () => {
+      full.add(4);
+      await sendEvidence(device());
+      expect([held(), files.size]).toEqual([[3, 3, 3, 0, 3], 3]);
+      full.clear();
+      await sendEvidence(device());
+      expect([held(), files.size]).toEqual([[3, 3, 3, 3, 3], 0]);
+      const copies = [1, 2, 3, 5].flatMap((index) => [...evidenceStores.get(index)!.held.values()]);
+      expect(copies.map(({ length }) => length)).toEqual(Array<number>(12).fill(300_040));
+    });
+
+    it('sends the intact one, and names a missing and a damaged one once', async () => {
+      const [first = '', second = ''] = files.keys();
+      files.delete(first);
+      files.get(second)!.fill(0, 100, 200);
+      await expect(sendEvidence(device())).rejects.toMatchObject({
+        code: 'DOCUMENT_LOST',
+        message: expect.stringContaining('“a”, “bb”'),
+      });
+      const { documents, canSend } = await sendEvidence(device());
+      expect([documents.map(({ heldBy }) => heldBy.length), canSend, files.size]).toEqual([[0, 0, 5], false, 0]);
+    });
   });
 
   it('rejects an eleventh document with CLAIM_INVALID, and stores none of that batch', async () => {

@@ -1,7 +1,10 @@
 /** Uploads a claim's documents once a guardian has admitted the claim. */
-import { cryptoReady, decodeBase64url } from '@wardkeep/crypto/internal';
+import { cryptoReady } from '@wardkeep/crypto/internal';
 import {
   collect,
+  findStoredBytes,
+  InputError,
+  releaseBytes,
   Transfer,
   withProgress,
   hasEpochMismatch,
@@ -34,11 +37,12 @@ import { acrossEpochs } from '../core/across-epochs.js';
  * if (evidence.canSend) await sendEvidence(context);
  * ```
  * @param claimId - defaults to the newest claim of this device
- * @throws InputError NOT_CLAIMED
+ * @throws InputError NOT_CLAIMED; DOCUMENT_LOST, once, if a stored document is damaged or gone. The others have then been sent
  */
 export async function sendEvidence(context: ClientContext, claimId?: string): Promise<EvidenceReport> {
   await cryptoReady();
   const claim = await loadClaim(context, claimId);
+  const lost: StoredDocument[] = [];
   const { report } = await acrossEpochs(
     context,
     claim.federation,
@@ -46,7 +50,7 @@ export async function sendEvidence(context: ClientContext, claimId?: string): Pr
       const stored = await buildPendingEvidenceList(context, { ...claim, federation });
       const current = { ...claim, federation, stored };
       const before = await ask(context, current);
-      const outcomes = await withProgress(context, 'send-evidence', () => send(context, current, before));
+      const outcomes = await withProgress(context, 'send-evidence', () => send(context, current, before, lost));
       const after = outcomes.length === 0 ? before : await ask(context, current);
       const left = await forgetDelivered(context, current, after);
       return {
@@ -56,7 +60,18 @@ export async function sendEvidence(context: ClientContext, claimId?: string): Pr
     },
     ({ outcomes }) => hasEpochMismatch(outcomes),
   );
+  if (lost.length > 0) await reportLost(context, claim.claimId, lost);
   return report;
+}
+
+/** Stops trying to send these. Another call may have delivered them meanwhile, which is no fault. */
+async function reportLost(context: ClientContext, claimId: string, lost: readonly StoredDocument[]): Promise<void> {
+  const isLost = ({ item, content }: StoredDocument): boolean =>
+    content !== null && lost.some((each) => each.item.digest === item.digest);
+  const names = (await loadClaim(context, claimId)).stored.documents.filter(isLost).map(({ name }) => `“${name}”`);
+  if (names.length === 0) return;
+  await forgetContents(context, claimId, isLost);
+  throw new InputError('DOCUMENT_LOST', `this device no longer has ${names.join(', ')} intact: add it again`);
 }
 
 function ask(context: ClientContext, claim: OpenedClaim): Promise<QueriedClaim> {
@@ -68,6 +83,7 @@ async function send(
   context: ClientContext,
   claim: OpenedClaim,
   { responses }: QueriedClaim,
+  lost: StoredDocument[],
 ): Promise<Outcome<unknown>[]> {
   const { federation, stored, claimId } = claim;
   const missing = new Map<number, MissingEvidence>(
@@ -88,10 +104,16 @@ async function send(
     const guardians = lacking(({ files }) => files.includes(document));
     if (guardians.length === 0 || document.content === null) continue;
     const { digest, size } = document.item;
-    const request = { claimId, digest, payload: decodeBase64url(document.content) };
+    const payload = await findStoredBytes(context, document.content);
+    if (payload === null) {
+      lost.push(document);
+      continue;
+    }
+    const request = { claimId, digest, payload };
     const call = (guardian: GuardianApi, options: RequestOptions) => guardian.evidence(request, options);
     const transfer = Transfer.of(context, { step: 'send-evidence', bytes: size, copies: guardians.length });
     all.push(...(await collect(context, guardians, call, { step: 'send-evidence', transfer })).outcomes);
+    releaseBytes(payload, context.store.attachments, context.transport);
   }
   return all;
 }
@@ -107,7 +129,14 @@ async function forgetDelivered(
   const { documents } = evidenceReport(claim, queried);
   const delivered = new Set(documents.filter(isEverywhere).map(({ digest }) => digest));
   const isToForget = ({ item, content }: StoredDocument): boolean => content !== null && delivered.has(item.digest);
-  if (!stored.documents.some(isToForget)) return stored;
+  return stored.documents.some(isToForget) ? forgetContents(context, claimId, isToForget) : stored;
+}
+
+function forgetContents(
+  context: ClientContext,
+  claimId: string,
+  isToForget: (document: StoredDocument) => boolean,
+): Promise<StoredClaim> {
   return changeClaim(context, claimId, (now) => ({
     ...now,
     documents: now.documents.map((each) => (isToForget(each) ? { ...each, content: null } : each)),

@@ -73,6 +73,8 @@ export const CLIENT_ERROR_CODES = [
   'NOT_ENROLLED',
   /** The device has no such claim. */
   'NOT_CLAIMED',
+  /** A document that waited on the device for its upload is damaged or gone. Add it again. */
+  'DOCUMENT_LOST',
   /** An interrupted enrolment cannot be resumed, because the guardians have changed. */
   'ENROLMENT_OUTDATED',
   /** Guardians report that the backup is deleted, perhaps by another device. A renewal undoes that. */

@@ -50,7 +50,18 @@ export {
   type StoredOwner,
   type StoredVaultShare,
 } from './state/enrolment-state.js';
-export { changeState, memoryStore, readState, withDropped, withEntry, type DeviceStore } from './state/store.js';
+export { storedFormOf } from './state/attachment-state.js';
+export { releaseBytes } from './state/release-bytes.js';
+export {
+  changeState,
+  changeStateAttaching,
+  findStoredBytes,
+  memoryStore,
+  readState,
+  withDropped,
+  withEntry,
+  type DeviceStore,
+} from './state/store.js';
 export { Transfer } from './transfer.js';
 export { type GuardianTransport } from './transport.js';
 export { membershipForSealing } from './kem-keys.js';

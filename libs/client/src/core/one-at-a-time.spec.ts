@@ -33,6 +33,13 @@ describe('when calls overlap on one store', () => {
     expect([...(await both), await call(secret('seed'))]).toEqual([1, 1, 2]);
   });
 
+  it('recognises a double tap whose document has been cloned for the worker', async () => {
+    const { call, finish } = calls();
+    const all = Promise.all(['scan', 'scan', 'another scan'].map((text) => call({ bytes: new Blob([text]) })));
+    finish();
+    expect(await all).toEqual([1, 1, 2]);
+  });
+
   it('gives it the failure of the first, so that one enrolment is left to resume', async () => {
     const reason = new Error('too few guardians');
     const { call, finish, log } = calls(reason);

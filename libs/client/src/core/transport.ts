@@ -1,7 +1,9 @@
 /** HTTP transport to guardian nodes. */
-import { encodeBody, FRAME_TYPE, LIVENESS_PATH, SAFELISTED_TYPE, type WireBody } from '@wardkeep/protocol/internal';
+import { GrowingBytes } from '@wardkeep/crypto/internal';
+import { encodeBody, FRAME_TYPE, LIVENESS_PATH, SAFELISTED_TYPE } from '@wardkeep/protocol/internal';
 import { ACCEPTED, decodeResponse, MAX_RESPONSE_BYTES } from './response-body.js';
 import { StallTimer } from './stall-timer.js';
+import { markCopying } from './state/release-bytes.js';
 import { findUpload, type UploadInit } from './upload.js';
 
 /** One HTTP request to one node. */
@@ -78,7 +80,6 @@ export function fetchTransport(fetcher?: typeof fetch): GuardianTransport {
       const stall = transfer && new StallTimer(transfer.stallMs);
       const timeouts = [AbortSignal.timeout(timeoutMs), ...(stall ? [stall.signal] : [])];
       const sent = body === undefined ? undefined : encodeBody(body);
-      const content = sent === undefined ? null : contentOf(body, sent);
       const init: UploadInit = {
         method,
         redirect: 'error',
@@ -88,7 +89,9 @@ export function fetchTransport(fetcher?: typeof fetch): GuardianTransport {
         headers: sent === undefined ? { accept: ACCEPTED } : { accept: ACCEPTED, 'content-type': sent.type },
         signal: AbortSignal.any(signal === undefined ? timeouts : [...timeouts, signal]),
       };
-      const isUpload = content instanceof Blob;
+      const isUpload = sent?.type === FRAME_TYPE;
+      // A frame is sent as a Blob, because `fetch` cannot stream a request over HTTP/1.1.
+      const content = () => (isUpload ? new Blob([...sent.parts] as BlobPart[]) : sent && JSON.stringify(body));
       let moved = 0;
       const onBytes = (total: number): void => {
         stall?.advance(total - moved, isUpload ? SEND_BUFFER_MS : 0);
@@ -98,10 +101,10 @@ export function fetchTransport(fetcher?: typeof fetch): GuardianTransport {
       try {
         // An upload whose progress is invisible has only the overall timeout.
         if (!isUpload || upload) stall?.start();
-        const send = isBrowser && content !== null ? fetchWithoutPreflight : request;
+        const send = isBrowser && sent !== undefined ? fetchWithoutPreflight : request;
         const response = await (isUpload && upload && transfer
-          ? upload(url, init, content, onBytes)
-          : send(url, { ...init, body: content }));
+          ? upload(url, init, sent.parts, onBytes)
+          : send(url, { ...init, body: content() ?? null }));
         const bytes = await readBytes(response, isUpload ? undefined : onBytes);
         return decodeResponse(response.status, (name) => response.headers.get(name), bytes);
       } catch (cause) {
@@ -112,7 +115,7 @@ export function fetchTransport(fetcher?: typeof fetch): GuardianTransport {
     },
   };
   if (isBrowser) browserTransports.add(transport);
-  return transport;
+  return markCopying(transport);
 }
 
 const browserTransports = new WeakSet<GuardianTransport>();
@@ -136,31 +139,18 @@ export function preconnect(transport: GuardianTransport, base: string): void {
 const fetchWithoutPreflight = (url: string, init: UploadInit): Promise<Response> =>
   fetch(url, { ...init, headers: { ...init.headers, 'content-type': SAFELISTED_TYPE } });
 
-/** A frame is sent as a Blob, because `fetch` cannot stream a request over HTTP/1.1. */
-const contentOf = (body: unknown, { type, parts }: WireBody): Blob | string =>
-  type === FRAME_TYPE ? new Blob([...parts] as BlobPart[]) : JSON.stringify(body);
-
 async function readBytes(response: Response, onBytes?: (total: number) => void): Promise<Uint8Array> {
   if (response.body === null) return new Uint8Array();
   const reader = (response.body as ReadableStream<Uint8Array>).getReader();
-  // One growing buffer: a node that sends one-byte chunks would make a list of chunks far larger than its content.
-  let buffer = new Uint8Array(INITIAL_BUFFER_BYTES);
-  let length = 0;
+  const received = new GrowingBytes(INITIAL_BUFFER_BYTES);
   for (;;) {
     const { done, value } = await reader.read();
-    if (done) return buffer.subarray(0, length);
-    const needed = length + value.length;
-    if (needed > MAX_RESPONSE_BYTES) {
+    if (done) return received.bytes;
+    if (received.length + value.length > MAX_RESPONSE_BYTES) {
       await reader.cancel();
       throw new RangeError(`response must be at most ${String(MAX_RESPONSE_BYTES)} bytes`);
     }
-    if (needed > buffer.length) {
-      const grown = new Uint8Array(Math.max(needed, 2 * buffer.length));
-      grown.set(buffer.subarray(0, length));
-      buffer = grown;
-    }
-    buffer.set(value, length);
-    length = needed;
-    onBytes?.(length);
+    received.append(value);
+    onBytes?.(received.length);
   }
 }

@@ -1,7 +1,12 @@
 /** Uploads whose progress can be observed, which plain `fetch` does not offer. */
 
-/** Sends `body` like `fetch`, and calls `onSent` with the total bytes that the operating system has accepted. */
-type Upload = (url: string, init: UploadInit, body: Blob, onSent: (bytes: number) => void) => Promise<Response>;
+/** Sends the `parts` of a frame like `fetch`, and calls `onSent` with the total bytes that the operating system has accepted. */
+type Upload = (
+  url: string,
+  init: UploadInit,
+  parts: readonly Uint8Array[],
+  onSent: (bytes: number) => void,
+) => Promise<Response>;
 
 export interface UploadInit extends RequestInit {
   readonly headers: Readonly<Record<string, string>>;
@@ -19,24 +24,38 @@ export function findUpload(): Upload | undefined {
   return 'location' in globalThis ? undefined : uploadByStream;
 }
 
-const uploadByStream: Upload = (url, init, body, onSent) => {
+/** Each chunk is a copy, because the payload may be freed while an aborted request still has one in the socket's queue. */
+function* chunksOf(parts: readonly Uint8Array[]): Generator<Uint8Array, undefined> {
+  for (const part of parts)
+    for (let at = 0; at < part.length; at += CHUNK_BYTES) yield new Uint8Array(part.subarray(at, at + CHUNK_BYTES));
+}
+
+const uploadByStream: Upload = (url, init, parts, onSent) => {
+  const chunks = chunksOf(parts);
   let sent = 0;
-  const pull = async (controller: ReadableStreamDefaultController<Uint8Array>): Promise<void> => {
+  const pull = (controller: ReadableStreamDefaultController<Uint8Array>): void => {
     onSent(sent);
-    if (sent === body.size) {
-      controller.close();
-      return;
-    }
-    const chunk = new Uint8Array(await body.slice(sent, sent + CHUNK_BYTES).arrayBuffer());
-    sent += chunk.length;
-    controller.enqueue(chunk);
+    const { done, value } = chunks.next();
+    sent += value?.length ?? 0;
+    if (done === true) controller.close();
+    else controller.enqueue(value);
   };
-  const headers = { ...init.headers, 'content-length': String(body.size) };
+  const length = parts.reduce((sum, part) => sum + part.length, 0);
+  const headers = { ...init.headers, 'content-length': String(length) };
   const streamed = { ...init, headers, body: new ReadableStream({ pull }, { highWaterMark: 0 }), duplex: 'half' };
   return fetch(url, streamed);
 };
 
-const uploadByXhr: Upload = (url, { headers, signal }, body, onSent) =>
+/** A Blob is a copy that lives until it is collected, so all guardians' requests share one for the payload. */
+const blobs = new WeakMap<Uint8Array, Blob>();
+
+function blobOf(part: Uint8Array): Blob {
+  const blob = blobs.get(part) ?? new Blob([part as BlobPart]);
+  blobs.set(part, blob);
+  return blob;
+}
+
+const uploadByXhr: Upload = (url, { headers, signal }, parts, onSent) =>
   new Promise((resolve, reject) => {
     signal.throwIfAborted();
     const request = new XMLHttpRequest();
@@ -60,5 +79,5 @@ const uploadByXhr: Upload = (url, { headers, signal }, body, onSent) =>
       const init = { status, headers: retryAfter === undefined ? {} : { 'retry-after': retryAfter } };
       resolve(new Response(content.byteLength === 0 ? null : content, init));
     });
-    request.send(body);
+    request.send(new Blob(parts.map(blobOf)));
   });

@@ -1,5 +1,5 @@
 /** Reads any number of files, and sorts the share files among them into sets that combine (docs/protocol/opening.md). */
-import { equalBytes } from '@wardkeep/crypto/internal';
+import { discardBytes, equalBytes } from '@wardkeep/crypto/internal';
 import { isProtocolError, SHARE_FILE_SUFFIX } from '@wardkeep/protocol/internal';
 import { InputError } from '../core/index.js';
 import type { LookupIds } from './lookup-ids.js';
@@ -84,7 +84,10 @@ export class Pile {
     for (const [id, version] of 'membership' in share ? share.versions : []) {
       const { payload } = version;
       const known = this.shares.flatMap(({ versions }) => versions.get(id)?.payload ?? []);
-      if (payload !== null) version.payload = known.find((other) => equalBytes(other, payload)) ?? payload;
+      const same = payload && known.find((other) => equalBytes(other, payload));
+      if (payload === null || !same) continue;
+      version.payload = same;
+      discardBytes(payload);
     }
     this.shares.push(share);
   }

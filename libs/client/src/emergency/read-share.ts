@@ -1,6 +1,7 @@
 /** Extracts one person's backups from a guardian's share file. */
 import {
   CryptoError,
+  discardBytes,
   equalBytes,
   hmacSha256,
   openAead,
@@ -224,7 +225,10 @@ function noteRenewal(renewals: Map<string, number>, cell: Cells): void {
 }
 
 function addContent(version: HeldVersion | undefined, table: string, cell: Cells, epoch: number): void {
-  if (version === undefined) return;
+  if (version === undefined) {
+    if (table === 'payloads') discardBytes(bytes(cell('content')));
+    return;
+  }
   if (table === 'payloads') version.payload = bytes(cell('content'));
   if (cell('epoch') !== epoch) return;
   if (table === 'epoch_parts') version.epochPart = String(cell('text'));

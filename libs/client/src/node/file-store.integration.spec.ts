@@ -36,6 +36,19 @@ describe('when a state is kept in a folder', () => {
     expect(await readdir(folder)).toEqual(['state.json']);
   });
 
+  it('keeps attachments across processes, in files that only the user can read', async () => {
+    const [name, other] = ['a'.repeat(64), 'b'.repeat(64)];
+    const first = await fileStore(root);
+    await first.attachments!.save(name, Uint8Array.of(1, 2));
+    await first.release();
+    const { attachments } = await fileStore(root);
+    expect([await attachments!.list(), await attachments!.load(other)]).toEqual([[name], null]);
+    expect([...(await attachments!.load(name))!]).toEqual([1, 2]);
+    expect((await stat(join(root, `attachment-${name}`))).mode & 0o077).toBe(0);
+    await attachments!.remove(name);
+    expect(await attachments!.list()).toEqual([]);
+  });
+
   it('keeps the old state and removes the temporary file after an interrupted save', async () => {
     const first = await fileStore(root);
     await first.save('old');

@@ -1,5 +1,5 @@
 /** Exports the device state and imports it on another device. */
-import { decodeBase64url, encodeBase64url, fromUtf8, utf8 } from '@wardkeep/crypto/internal';
+import { decodeLargeBase64url, discardBytes, encodeBase64url, fromUtf8, utf8 } from '@wardkeep/crypto/internal';
 import {
   type ClientContext,
   InputError,
@@ -8,9 +8,15 @@ import {
   type DeviceState,
   readState,
 } from '../core/index.js';
+import {
+  damagedExport,
+  exportAttachments,
+  importAttachments,
+  type ImportedAttachments,
+} from './exported-attachments.js';
 import { previewImported, type ImportPreview } from './import/preview.js';
 import { storeImported, type ImportContext } from './import/store-imported.js';
-import { isSealedLength, openState, sealState, STATE_SALT_BYTES } from './sealed-state.js';
+import { isSealedLength, newStateKey, openState, sealPadded, STATE_SALT_BYTES } from './sealed-state.js';
 
 const PLAIN = 'wardkeep-state-plain:1:';
 const SEALED = 'wardkeep-state:1:';
@@ -31,14 +37,30 @@ const AAD = utf8('wardkeep/1/device-state');
  * @throws InputError PASSPHRASE_MISSING if the passphrase is too short
  */
 export async function exportState(context: Pick<ClientContext, 'store' | 'rng'>, passphrase: string): Promise<string> {
-  const content = utf8(encodeDeviceState(await readState(context)));
-  const { salt, sealed } = await sealState(content, passphrase, AAD, context.rng);
-  return `${SEALED}${encodeBase64url(salt)}:${encodeBase64url(sealed)}`;
+  return exportPart(context, await readState(context), passphrase);
+}
+
+/** As {@link exportState}, for a part of the device's state. */
+export async function exportPart(
+  context: Pick<ClientContext, 'store' | 'rng'>,
+  state: DeviceState,
+  passphrase: string,
+): Promise<string> {
+  const { rng } = context;
+  const { salt, key } = await newStateKey(passphrase, rng);
+  try {
+    const sealed = sealPadded(key, utf8(encodeDeviceState(state)), AAD, rng);
+    const attachments = await exportAttachments(context, state, { key, rng });
+    return `${SEALED}${encodeBase64url(salt)}:${encodeBase64url(sealed)}${attachments}`;
+  } finally {
+    key.fill(0);
+  }
 }
 
 /** Exports the device state unencrypted, for storage that has its own encryption. The text contains owner keys. */
 export async function exportPlainState(context: Pick<ClientContext, 'store'>): Promise<string> {
-  return `${PLAIN}${encodeBase64url(utf8(encodeDeviceState(await readState(context))))}`;
+  const state = await readState(context);
+  return `${PLAIN}${encodeBase64url(utf8(encodeDeviceState(state)))}${await exportAttachments(context, state, null)}`;
 }
 
 /**
@@ -60,7 +82,9 @@ export async function importState(
   text: string,
   options: { readonly passphrase?: string; readonly replace?: boolean } = {},
 ): Promise<DeviceState> {
-  return storeImported(context, await parseDeviceState(await openExport(text, options.passphrase)), options);
+  return withExport(text, options.passphrase, (state, attachments) =>
+    storeImported(context, state, { ...options, attachments }),
+  );
 }
 
 /** Says what {@link importState} would bring, and stores nothing. It has the same errors, and FederationSplitError. */
@@ -69,41 +93,70 @@ export async function previewImport(
   text: string,
   options: { readonly passphrase?: string } = {},
 ): Promise<ImportPreview> {
-  return previewImported(context, await parseDeviceState(await openExport(text, options.passphrase)));
+  return withExport(text, options.passphrase, (state, attachments) => {
+    for (const [, bytes] of attachments) discardBytes(bytes);
+    return previewImported(context, state);
+  });
+}
+
+async function withExport<T>(
+  text: string,
+  passphrase: string | undefined,
+  use: (state: DeviceState, attachments: ImportedAttachments) => Promise<T>,
+): Promise<T> {
+  const { content, key, after } = await openExport(text, passphrase);
+  try {
+    const state = await parseDeviceState(fromUtf8(content));
+    return await use(state, importAttachments(state, after, key));
+  } finally {
+    key?.fill(0);
+  }
+}
+
+interface OpenExport {
+  readonly content: Uint8Array;
+  /** Null for a plain export. */
+  readonly key: Uint8Array | null;
+  /** The text after the state, which begins with its attachments. */
+  readonly after: string;
 }
 
 /**
  * Mail and chat programs break an export into lines, quote them, and add words before and after. So the text is cut into
  * runs of an export's characters, and the ciphertext is tried up to the end of each run that gives it a possible length.
  */
-async function openExport(text: string, passphrase: string | undefined): Promise<string> {
+async function openExport(text: string, passphrase: string | undefined): Promise<OpenExport> {
   const runs = text.match(/[\w:-]+/g) ?? [];
   const joined = runs.join('');
-  if (joined.startsWith(PLAIN)) return fromUtf8(decode(joined.slice(PLAIN.length)));
+  if (joined.startsWith(PLAIN)) {
+    const [state = ''] = joined.slice(PLAIN.length).split(':', 1);
+    return { content: decode(state), key: null, after: joined.slice(PLAIN.length + state.length) };
+  }
   if (!joined.includes(SEALED)) {
     throw new InputError('STATE_MALFORMED', `exported state must begin with ${SEALED} or ${PLAIN}`);
   }
   const saltAt = joined.indexOf(SEALED) + SEALED.length;
   const [salt = '', rest = ''] = joined.slice(saltAt).split(':', 2);
   const readings: Uint8Array[] = [];
-  let length = -(saltAt + salt.length + 1);
+  const restAt = saltAt + salt.length + 1;
+  let end = -restAt;
   for (const run of runs) {
-    length += run.length;
-    if (length > rest.length) break;
+    end += run.length;
+    // The colon of an attachment also ends the ciphertext.
+    const length = Math.min(end, rest.length);
     if (isSealedLength(Math.floor((length * 3) / 4))) readings.push(...decodings(rest.slice(0, length)));
+    if (end >= rest.length) break;
   }
   const saltBytes = decode(salt);
-  if (saltBytes.length !== STATE_SALT_BYTES || readings.length === 0) throw damaged();
+  if (saltBytes.length !== STATE_SALT_BYTES || readings.length === 0) throw damagedExport();
   if (passphrase === undefined) throw new InputError('PASSPHRASE_MISSING', 'exported state needs its passphrase');
-  return fromUtf8(await openState(readings, saltBytes, passphrase, AAD));
+  return { ...(await openState(readings, saltBytes, passphrase, AAD)), after: joined.slice(restAt + rest.length) };
 }
-
-const damaged = (): InputError => new InputError('STATE_MALFORMED', 'exported state is truncated or damaged');
 
 /** The bytes of base64url text; nothing for other text. */
 function decodings(text: string): Uint8Array[] {
   try {
-    return [decodeBase64url(text)];
+    return [decodeLargeBase64url(text)];
   } catch {
     return [];
   }
@@ -111,6 +164,6 @@ function decodings(text: string): Uint8Array[] {
 
 function decode(text: string): Uint8Array {
   const [bytes] = decodings(text);
-  if (bytes === undefined) throw damaged();
+  if (bytes === undefined) throw damagedExport();
   return bytes;
 }

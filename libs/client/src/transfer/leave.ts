@@ -1,19 +1,11 @@
 /** Takes one federation's part of the device state to another address, and erases it here (docs/adr/devices.md). */
 import type { FederationId, IdentityInput } from '@wardkeep/protocol/internal';
-import {
-  changeState,
-  encodeDeviceState,
-  getFederationState,
-  memoryStore,
-  readState,
-  type ClientContext,
-  type DeviceState,
-} from '../core/index.js';
+import { changeState, getFederationState, readState, type ClientContext, type DeviceState } from '../core/index.js';
 import { EMPTY_STATE } from '../core/state/device-state.js';
 import { describeAct } from '../owner/acts/pending-acts.js';
 import { storedVetoesOf } from '../owner/veto.js';
-import { exportState } from './export-state.js';
-import { exportMove } from './move.js';
+import { exportPart } from './export-state.js';
+import { exportMoveOf } from './move.js';
 
 /** Input to `exportFederation`. */
 export interface LeaveInput {
@@ -36,6 +28,7 @@ export interface FederationExport {
  * Exports the keys, claims and pending acts that this device has with one federation. Other federations may have another home.
  *
  * @throws InputError NOT_JOINED; PASSPHRASE_MISSING if the passphrase is too short
+ * @throws ProtocolError as `exportMove`
  */
 export async function exportFederation(context: ClientContext, input: LeaveInput): Promise<FederationExport> {
   const { federationId, passphrase, form, names = {} } = input;
@@ -45,8 +38,7 @@ export async function exportFederation(context: ClientContext, input: LeaveInput
     selectFederations(state, (id) => id === federationId),
     names,
   );
-  const copy = { ...context, store: memoryStore(encodeDeviceState(part)) };
-  const text = await (form === 'file' ? exportState(copy, passphrase) : exportMove(copy, passphrase));
+  const text = await (form === 'file' ? exportPart : exportMoveOf)(context, part, passphrase);
   return { text, holdings: holdingsOf(part, federationId) };
 }
 

@@ -23,6 +23,7 @@ import {
 } from '../core/index.js';
 import { parseStored } from '../core/state/parse-stored.js';
 import { getOwnerKey } from '../owner/owner-key.js';
+import { withInlineAttachments } from './inline-attachments.js';
 import { previewImported, type ImportPreview } from './import/preview.js';
 import { storeImported } from './import/store-imported.js';
 import {
@@ -73,10 +74,16 @@ const move = z.object({ sources: z.array(source), state: movedState });
  * @param passphrase - at least 8 characters
  * @returns base32 in capitals, which a QR code holds densely
  * @throws InputError PASSPHRASE_MISSING if the passphrase is too short
+ * @throws ProtocolError PAYLOAD_TOO_LARGE if megabytes of documents or of a backup wait for their upload: use a key file
  */
 export async function exportMove(context: ClientContext, passphrase: string): Promise<string> {
+  return exportMoveOf(context, await readState(context), passphrase);
+}
+
+/** As {@link exportMove}, for a part of the device's state. */
+export async function exportMoveOf(context: ClientContext, part: DeviceState, passphrase: string): Promise<string> {
   await cryptoReady();
-  const stored = await readState(context);
+  const stored = await withInlineAttachments(context, part, MAX_STATE_BYTES);
   const encoded = encodeDeviceState(stored);
   const state = movedState.parse(JSON.parse(encoded));
   const asking = { ...context, store: memoryStore(encoded), patience: { ...context.patience, ...BRIEF } };
@@ -170,7 +177,8 @@ async function openMove(text: string, passphrase: string): Promise<z.output<type
   const bytes = readOrRefuse(() => decodeBase32(text));
   if (bytes.length <= STATE_SALT_BYTES) throw damaged();
   const [salt, sealed] = [bytes.subarray(0, STATE_SALT_BYTES), bytes.subarray(STATE_SALT_BYTES)];
-  const packed = await openState([sealed], salt, passphrase, AAD);
+  const { content: packed, key } = await openState([sealed], salt, passphrase, AAD);
+  key.fill(0);
   // fflate never grows `out`. It drops what does not fit.
   const inflated = readOrRefuse(() => inflateSync(packed, { out: new Uint8Array(MAX_STATE_BYTES + 1) }));
   if (inflated.length > MAX_STATE_BYTES)

@@ -2,6 +2,7 @@
 import {
   aeadOverhead,
   argon2id,
+  consumeBytes,
   CryptoError,
   openAead,
   padmeLength,
@@ -20,13 +21,14 @@ const MIN_PASSPHRASE_LENGTH = 8;
 /** A generated passphrase has at least this many words of the BIP-39 list. */
 const CODE_WORDS = 6;
 
-/** @throws InputError PASSPHRASE_MISSING if the passphrase is too short */
-export async function sealState(
-  content: Uint8Array,
+/**
+ * @returns a new salt, and the key that it gives with the passphrase, which the caller wipes
+ * @throws InputError PASSPHRASE_MISSING if the passphrase is too short
+ */
+export async function newStateKey(
   passphrase: string,
-  aad: Uint8Array,
   rng: Rng,
-): Promise<{ readonly salt: Uint8Array; readonly sealed: Uint8Array }> {
+): Promise<{ readonly salt: Uint8Array; readonly key: Uint8Array }> {
   const typed = normalizePassphrase(passphrase);
   if ([...typed].length < MIN_PASSPHRASE_LENGTH) {
     throw new InputError(
@@ -35,10 +37,28 @@ export async function sealState(
     );
   }
   const salt = rng.bytes(STATE_SALT_BYTES);
-  const key = await keyOf(typed, salt);
-  const sealed = sealAead(key, padPadme(content), aad, rng);
-  key.fill(0);
-  return { salt, sealed };
+  return { salt, key: await keyOf(typed, salt) };
+}
+
+export const sealPadded = (key: Uint8Array, content: Uint8Array, aad: Uint8Array, rng: Rng): Uint8Array =>
+  consumeBytes(padPadme(content), (padded) => sealAead(key, padded, aad, rng));
+
+/** @throws CryptoError AEAD_FAILED, PADDING_INVALID */
+export const openPadded = (key: Uint8Array, sealed: Uint8Array, aad: Uint8Array): Uint8Array =>
+  consumeBytes(openAead(key, sealed, aad), unpadPadme);
+
+/** The number of bytes that {@link sealPadded} makes of so many. */
+export const sealedLength = (bytes: number): number => padmeLength(bytes + 1) + aeadOverhead;
+
+/** @throws InputError as {@link newStateKey} */
+export async function sealState(
+  content: Uint8Array,
+  passphrase: string,
+  aad: Uint8Array,
+  rng: Rng,
+): Promise<{ readonly salt: Uint8Array; readonly sealed: Uint8Array }> {
+  const { salt, key } = await newStateKey(passphrase, rng);
+  return { salt, sealed: consumeBytes(key, () => sealPadded(key, content, aad, rng)) };
 }
 
 /** Whether {@link sealState} can return that many bytes. Padding leaves few such lengths. */
@@ -49,6 +69,7 @@ export const isSealedLength = (bytes: number): boolean =>
  * Decrypts the first of the readings that is authentic.
  *
  * @param readings - what may be the ciphertext
+ * @returns the content, and the key, which the caller wipes
  * @throws InputError PASSPHRASE_WRONG, also for altered data
  */
 export async function openState(
@@ -56,14 +77,14 @@ export async function openState(
   salt: Uint8Array,
   passphrase: string,
   aad: Uint8Array,
-): Promise<Uint8Array> {
+): Promise<{ readonly content: Uint8Array; readonly key: Uint8Array }> {
   let cause: unknown;
   for (const form of formsOf(passphrase)) {
     const key = await keyOf(form, salt);
     try {
       for (const sealed of readings) {
         try {
-          return unpadPadme(openAead(key, sealed, aad));
+          return { content: openPadded(key, sealed, aad), key: key.slice() };
         } catch (error) {
           if (!(error instanceof CryptoError)) throw error;
           cause = error;

@@ -12,6 +12,9 @@ import { evidenceBlob, matchesMediaType } from './evidence-blob.js';
 
 type Item = CaseView['evidence'][number];
 
+/** More than any signature, with the white space that may precede a PDF's. */
+const START_BYTES = 1024;
+
 interface Opened {
   readonly url: string;
   /** Whether the magic bytes match the media type that the claimant declared. */
@@ -20,10 +23,11 @@ interface Opened {
 
 async function open(claimId: string, item: Item): Promise<Opened> {
   const response = await send('evidenceFile', { params: { claimId, digest: item.digest } });
-  const bytes = new Uint8Array(await response.arrayBuffer());
+  // A browser can keep a Blob on disk, and only its start is ever read here.
+  const file = await response.blob();
   return {
-    url: URL.createObjectURL(evidenceBlob(bytes, item.mediaType)),
-    isGenuine: matchesMediaType(bytes, item.mediaType),
+    url: URL.createObjectURL(evidenceBlob(file, item.mediaType)),
+    isGenuine: matchesMediaType(new Uint8Array(await file.slice(0, START_BYTES).arrayBuffer()), item.mediaType),
   };
 }
 

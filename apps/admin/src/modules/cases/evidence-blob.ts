@@ -9,6 +9,6 @@ export function matchesMediaType(bytes: Uint8Array, mediaType: MediaType): boole
 }
 
 /** Sets a media type from the allowlist, so that the browser does not sniff another. */
-export function evidenceBlob(bytes: Uint8Array<ArrayBuffer>, mediaType: MediaType): Blob {
-  return new Blob([bytes], { type: mediaType });
+export function evidenceBlob(content: BlobPart, mediaType: MediaType): Blob {
+  return new Blob([content], { type: mediaType });
 }

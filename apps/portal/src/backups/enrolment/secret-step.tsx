@@ -1,6 +1,6 @@
 import { Group, Radio, Stack, Text, Textarea, TextInput } from '@mantine/core';
 import { findBreakage, MAX_LABEL_LENGTH, toLabel } from '@wardkeep/client/internal';
-import { SecretBytes } from '@wardkeep/crypto/internal';
+import { consumeBytes, SecretBytes } from '@wardkeep/crypto/internal';
 import { AS_TYPED, ErrorText, Form, useFormat } from '@wardkeep/ui';
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -32,9 +32,7 @@ interface SecretStepProps {
 }
 
 function secretBytes(bytes: Uint8Array): SecretBytes {
-  const secret = SecretBytes.from(bytes);
-  bytes.fill(0);
-  return secret;
+  return consumeBytes(bytes, (read) => SecretBytes.from(read));
 }
 
 const encode = (text: string): SecretBytes => secretBytes(new TextEncoder().encode(text));
@@ -43,7 +41,7 @@ const decode = (bytes: SecretBytes | undefined): string =>
 const textOf = (secret: DraftSecret | null): string =>
   secret?.kind === 'file' ? '' : decode(secret?.bytes) + (secret?.invites ? `\n${decode(secret.invites.bytes)}` : '');
 const fileOf = (secret: DraftSecret | null): File | null =>
-  secret?.kind === 'file' ? new File([new Uint8Array(secret.bytes.reveal())], secret.fileName ?? secret.label) : null;
+  secret?.kind === 'file' ? new File([secret.bytes.reveal()], secret.fileName ?? secret.label) : null;
 
 /** Asks for a wallet seed, a file or a note. No secret field has a `maxLength`, which would silently cut a paste. */
 export function SecretStep(props: SecretStepProps): React.JSX.Element {

@@ -1,3 +1,4 @@
+import { discardBytes } from '@wardkeep/crypto/internal';
 import { Alert } from '@mantine/core';
 import { checkSecret, loadWordLists, type SecretWarning } from '@wardkeep/client/internal';
 import { Icon, loadWithNotice } from '@wardkeep/ui';
@@ -23,7 +24,7 @@ export function FileWarnings({ file }: { readonly file: File }): React.JSX.Eleme
   useEffect(() => {
     const check = async (): Promise<SecretWarning[]> => {
       const bytes = new Uint8Array(await file.arrayBuffer());
-      return checkSecret({ kind: 'file', bytes, fileName: file.name }).finally(() => bytes.fill(0));
+      return checkSecret({ kind: 'file', bytes, fileName: file.name }).finally(() => discardBytes(bytes));
     };
     const show = (): Promise<void> => check().then(setWarnings);
     const showUnchecked = (): void => setWarnings(['unrecognised']);

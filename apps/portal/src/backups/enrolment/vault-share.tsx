@@ -1,7 +1,7 @@
 /** Detects and inspects Vultisig vault shares when a file is chosen. */
 import { Alert, Button, Checkbox, Group, PasswordInput, Stack, Text } from '@mantine/core';
 import type { VaultShareConflict, VaultShareInspection } from '@wardkeep/client/internal';
-import { SecretBytes } from '@wardkeep/crypto/internal';
+import { consumeBytes, discardBytes, SecretBytes } from '@wardkeep/crypto/internal';
 import type { BackupId, FederationId } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Icon } from '@wardkeep/ui';
 import { useEffect, useState } from 'react';
@@ -48,7 +48,7 @@ export function VaultShareNotice({ file, place, onChange }: VaultShareNoticeProp
   };
   const lookWith = (password: string): void => {
     void run(async (client, options) => {
-      const bytes = SecretBytes.from(new Uint8Array(await file.arrayBuffer()));
+      const bytes = consumeBytes(new Uint8Array(await file.arrayBuffer()), (read) => SecretBytes.from(read));
       const secret = { kind: 'file', label: file.name, bytes, ...(password === '' ? {} : { password }) };
       try {
         const found = await client.inspectVaultShares({ ...place, secrets: [secret] }, options);
@@ -56,7 +56,7 @@ export function VaultShareNotice({ file, place, onChange }: VaultShareNoticeProp
         setOpened(password);
         report(found, password, []);
       } finally {
-        bytes.wipe();
+        discardBytes(bytes.reveal());
       }
     });
   };

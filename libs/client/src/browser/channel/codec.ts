@@ -1,5 +1,5 @@
 /** Encodes values for `postMessage` between page and worker, preserving their classes. */
-import { SecretBytes } from '@wardkeep/crypto/internal';
+import { consumeBytes, SecretBytes } from '@wardkeep/crypto/internal';
 import { deserializeError, serializeError, type SerializedError } from './errors.js';
 
 /*
@@ -66,8 +66,7 @@ export function decodeValue(value: unknown, onSecret?: (secret: SecretBytes) => 
     if (marked[MARK] === 'error') {
       return deserializeError({ ...marked.parts, fields: decode(marked.parts.fields) as SerializedError['fields'] });
     }
-    const secret = SecretBytes.from(marked.bytes);
-    marked.bytes.fill(0);
+    const secret = consumeBytes(marked.bytes, (bytes) => SecretBytes.from(bytes));
     onSecret?.(secret);
     return secret;
   };

@@ -2,6 +2,8 @@
 import { fromUtf8, utf8 } from '@wardkeep/crypto/internal';
 import { type IDBPDatabase, type IDBPObjectStore, openDB } from 'idb';
 import { InputError, type DeviceStore } from '../../core/index.js';
+import { markCopying } from '../../core/state/release-bytes.js';
+import type { AttachmentStore } from '../../core/state/store.js';
 import { BrowserError } from '../errors.js';
 import { browserSupport, type BrowserGlobals } from '../support.js';
 import { announceChange, STORE_NAME } from './changes.js';
@@ -10,6 +12,8 @@ const RECORDS = 'device';
 const VERSION = 1;
 const KEY = 'key';
 const STATE = 'state';
+/** Begins the key of an attachment's record. */
+const ATTACHMENT = 'attachment-';
 const NONCE_BYTES = 12;
 /** Associated data of the device state as a browser stores it. */
 const AAD = utf8('wardkeep/1/browser-state');
@@ -29,7 +33,7 @@ export interface BrowserStore extends DeviceStore {
    * @throws InputError STATE_BUSY if the lock is not acquired within `timeoutMs`
    */
   alone<T>(work: () => Promise<T>, timeoutMs: number): Promise<T>;
-  /** Deletes the state and its key. */
+  /** Deletes the state, its key and its attachments. */
   clear(): Promise<void>;
 }
 
@@ -60,6 +64,7 @@ export function browserStore(globals: BrowserGlobals = globalThis, name: string 
       await transact('readwrite', (records) => [records.put(key, KEY), records.put(sealed, STATE)]);
       announceChange(name);
     },
+    attachments: attachmentsIn(transact),
     async exclusively(work) {
       return locks.request(`${name}-state`, work);
     },
@@ -76,13 +81,30 @@ export function browserStore(globals: BrowserGlobals = globalThis, name: string 
       });
     },
     async clear() {
-      await locks.request(`${name}-state`, () =>
-        transact('readwrite', (records) => [records.delete(KEY), records.delete(STATE)]),
-      );
+      await locks.request(`${name}-state`, () => transact('readwrite', (records) => [records.clear()]));
       announceChange(name);
     },
   };
 }
+
+/** They are ciphertexts already, and a document's key is in the state. Safari's private windows store no Blobs. */
+const attachmentsIn = (transact: Transact): AttachmentStore =>
+  markCopying<AttachmentStore>({
+    async load(name) {
+      const [bytes] = await transact('readonly', (records) => [records.get(ATTACHMENT + name)]);
+      return bytes instanceof Uint8Array ? bytes : null;
+    },
+    async save(name, bytes) {
+      await transact('readwrite', (records) => [records.put(bytes, ATTACHMENT + name)]);
+    },
+    async remove(name) {
+      await transact('readwrite', (records) => [records.delete(ATTACHMENT + name)]);
+    },
+    async list() {
+      const [keys] = await transact('readonly', (records) => [records.getAllKeys()]);
+      return (keys as string[]).filter((key) => key.startsWith(ATTACHMENT)).map((key) => key.slice(ATTACHMENT.length));
+    },
+  });
 
 function requireSupport(globals: BrowserGlobals) {
   const { problem } = browserSupport(globals);

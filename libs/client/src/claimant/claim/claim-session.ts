@@ -76,11 +76,17 @@ export async function changeClaim(
   change: (claim: StoredClaim) => StoredClaim,
 ): Promise<StoredClaim> {
   const state = await changeState(context, (old) => {
-    const found = old.claims.find((claim) => claim.claimId === claimId);
-    if (found === undefined) throw new InputError('NOT_CLAIMED', 'this device has opened no such claim');
+    const found = getClaimIn(old, claimId);
     return { ...old, claims: withEntry(old.claims, change(found), (claim) => claim.claimId === claimId) };
   });
   return state.claims.find((claim) => claim.claimId === claimId) as StoredClaim;
+}
+
+/** @throws InputError NOT_CLAIMED */
+export function getClaimIn({ claims }: Pick<DeviceState, 'claims'>, claimId: string): StoredClaim {
+  const found = claims.find((claim) => claim.claimId === claimId);
+  if (found === undefined) throw new InputError('NOT_CLAIMED', 'this device has opened no such claim');
+  return found;
 }
 
 /** Signs a claim query with a fresh nonce. `now` is in milliseconds since 1970. */

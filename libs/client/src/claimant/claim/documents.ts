@@ -1,16 +1,11 @@
-/** Evidence documents of a claim: encryption, storage and delivery status. */
-import { encodeBase64url, SecretBytes, decodeBase64url } from '@wardkeep/crypto/internal';
+/** Evidence documents of a claim: their lists, and their delivery status. */
+import { encodeBase64url } from '@wardkeep/crypto/internal';
 import {
   admittersOf,
   buildEvidenceList,
-  LIMITS,
   parseEnvelopeOf,
-  ProtocolError,
-  sealEvidence,
-  type EvidenceInput,
   type EvidenceItem,
   type GuardianIndex,
-  type SealedEvidence,
 } from '@wardkeep/protocol/internal';
 import { federationTime } from '../../core/clock-correction.js';
 import {
@@ -20,22 +15,9 @@ import {
   type StoredEvidenceList,
   membershipForSealing,
 } from '../../core/index.js';
-import { withoutMetadata } from '../image-metadata.js';
 import { changeClaim, type OpenedClaim } from './claim-session.js';
 import type { QueriedClaim } from './query-claim.js';
 import type { VerifiedClaimResponse } from './claim-response.js';
-
-/** An evidence document. */
-export interface DocumentInput extends EvidenceInput {
-  /** The user's name for the document. Never sent. */
-  readonly name?: string;
-}
-
-/** An encrypted document that is not yet stored. */
-interface SealedDocument {
-  readonly sealed: SealedEvidence;
-  readonly name: string;
-}
 
 /** The delivery status of one document. */
 export interface DocumentStatus extends EvidenceItem {
@@ -51,44 +33,6 @@ export interface EvidenceReport {
   readonly admittedBy: readonly GuardianIndex[];
   /** True if `sendEvidence` has a file to upload now. */
   readonly canSend: boolean;
-}
-
-/**
- * Encrypts documents. Nothing is stored.
- *
- * @throws ProtocolError EVIDENCE_TOO_LARGE
- */
-export function sealDocuments({ rng }: Pick<ClientContext, 'rng'>, inputs: readonly DocumentInput[]): SealedDocument[] {
-  return inputs.map(({ name = '', ...input }) => {
-    const bytes = withoutMetadata(input.mediaType, input.bytes) ?? input.bytes;
-    return { sealed: sealEvidence({ ...input, bytes }, rng), name: name.slice(0, 200) };
-  });
-}
-
-/**
- * Stores documents with a claim.
- *
- * @throws InputError NOT_CLAIMED
- * @throws ProtocolError CLAIM_INVALID if the claim would have too many
- */
-export async function saveDocuments(
-  context: ClientContext,
-  claimId: string,
-  added: readonly SealedDocument[],
-): Promise<void> {
-  const documents = added.map(({ sealed: { item, key, ciphertext }, name }) => {
-    return { item, name, key: SecretBytes.from(decodeBase64url(key)), content: encodeBase64url(ciphertext) };
-  });
-  await changeClaim(context, claimId, (claim) => {
-    requireDocumentLimit(claim.documents.length + documents.length);
-    return { ...claim, documents: [...claim.documents, ...documents] };
-  });
-}
-
-/** @throws ProtocolError CLAIM_INVALID if a claim cannot have this many documents */
-export function requireDocumentLimit(count: number): void {
-  if (count > LIMITS.evidenceFiles)
-    throw new ProtocolError('CLAIM_INVALID', `a claim must have at most ${String(LIMITS.evidenceFiles)} documents`);
 }
 
 /**

@@ -16,6 +16,7 @@ import {
   collect,
   InputError,
   quorumError,
+  releaseBytes,
   Transfer,
   type ClientContext,
   type GuardianApi,
@@ -81,6 +82,7 @@ export async function collectParts(context: ClientContext, correct: CorrectGuess
       cause,
     });
   } finally {
+    releaseBytes(bytes, context.transport);
     for (const secret of [rwd, keys.manifestKey]) secret.wipe();
     for (const each of parts) wipeParts(each);
   }

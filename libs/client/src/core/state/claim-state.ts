@@ -2,7 +2,6 @@
 import {
   attemptField,
   backupIdField,
-  base64urlUpTo,
   CLAIM_STATUSES,
   envelopeTextField,
   evidenceItem,
@@ -18,6 +17,7 @@ import {
   typedIdentity,
 } from '@wardkeep/protocol/internal';
 import * as z from 'zod';
+import { storedBytesField } from './attachment-state.js';
 import { contentsState } from './contents-state.js';
 import { secretField } from './secret-field.js';
 
@@ -59,7 +59,7 @@ const documentState = z.strictObject({
   name: z.string().max(200),
   key: secretField(32),
   /** The ciphertext; null once every guardian has it. */
-  content: base64urlUpTo(LIMITS.evidenceBytes).nullable(),
+  content: storedBytesField(LIMITS.evidenceBytes).nullable(),
 });
 export type StoredDocument = z.output<typeof documentState>;
 

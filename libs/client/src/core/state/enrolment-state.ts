@@ -2,7 +2,6 @@
 import {
   backupIdField,
   backupVersionField,
-  base64urlUpTo,
   digestField,
   envelopeTextField,
   federationIdField,
@@ -16,6 +15,7 @@ import {
 } from '@wardkeep/protocol/internal';
 import * as z from 'zod';
 import { claimsAskedState } from './answers-state.js';
+import { storedBytesField } from './attachment-state.js';
 import { contentsState } from './contents-state.js';
 import { secretField } from './secret-field.js';
 
@@ -121,7 +121,7 @@ export const enrolmentState = z.strictObject({
   parcels: perGuardian({ parcel: sealedField }),
   /** The plan's key, sealed to each guardian. */
   policyParcels: perGuardian({ sealed: sealedField }),
-  payload: base64urlUpTo(LIMITS.payloadBytes),
+  payload: storedBytesField(LIMITS.payloadBytes),
   receipts: perGuardian({ receipt: envelopeTextField }),
   /** The signed commit; null until there are enough receipts. */
   commit: envelopeTextField.nullable(),

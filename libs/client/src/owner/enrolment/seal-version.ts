@@ -1,5 +1,5 @@
 /** Numbers, seals and stores one version of a backup. */
-import { decodeBase64url, encodeBase64url, SecretBytes } from '@wardkeep/crypto/internal';
+import { decodeBase64url, SecretBytes } from '@wardkeep/crypto/internal';
 import {
   backupIdOf,
   DEFAULT_INHERITANCE,
@@ -24,14 +24,16 @@ import {
   type PathToSeal,
   type Plan,
   type PolicyToSign,
+  stretchesInTurn,
   suiteOf,
   type Suite,
   foldingSalts,
 } from '@wardkeep/protocol/internal';
 import { federationTime } from '../../core/clock-correction.js';
 import {
-  changeState,
+  changeStateAttaching,
   InputError,
+  storedFormOf,
   withProgress,
   readState,
   withEntry,
@@ -103,6 +105,7 @@ export function nextNumbers(
 /** A sealed version and its owner key, not yet stored. */
 interface SealedVersion {
   readonly entry: StoredEnrolment;
+  readonly payload: Uint8Array;
   readonly origin: BackupOrigin;
   readonly owner: DeviceOwnerKey;
   readonly lookupId: LookupId;
@@ -149,6 +152,7 @@ export async function sealVersion(
   // Not awaited, so that its Argon2id call runs concurrently with those of the paths.
   const lookupId = lookupIdOf(version.identity, federation, now);
   lookupId.catch(() => undefined);
+  if (stretchesInTurn(secrets)) await Promise.allSettled([lookupId]);
   const { sealed, claimKey } = await withProgress(context, 'seal-parts', async () =>
     sealBackupWithClaimKey(
       {
@@ -181,7 +185,7 @@ export async function sealVersion(
     policy: sealed.policy.text,
     policyParcels: [...sealed.policyParcels],
     parcels: [...sealed.parcels].map(([index, parcel]) => ({ index, parcel })),
-    payload: encodeBase64url(sealed.payload),
+    payload: storedFormOf(sealed.payload, sealed.manifest.body.payload.digest),
     contents: await contentsOf(backupId, await lookupId, secrets, isByName ? null : claimKey),
     ...numbers.lineage,
     receipts: [],
@@ -190,7 +194,7 @@ export async function sealVersion(
     slipSalt: slipSaltOf(await lookupId),
     startedAt: context.clock.now(),
   };
-  return { entry, origin, owner, lookupId: await lookupId };
+  return { entry, payload: sealed.payload, origin, owner, lookupId: await lookupId };
 }
 
 /**
@@ -200,10 +204,10 @@ export async function sealVersion(
  */
 export async function storeVersion(
   context: ClientContext,
-  { entry, owner }: Pick<SealedVersion, 'entry' | 'owner'>,
+  { entry, payload, owner }: SealedVersion,
   { hasNewKey }: VersionNumbers,
 ): Promise<StoredEnrolment> {
-  await changeState(context, (latest) => {
+  await changeStateAttaching(context, async (latest, attach) => {
     const isStored = latest.owners.some(({ key }) => key === owner.stored.key);
     if (
       !isStored &&
@@ -211,6 +215,7 @@ export async function storeVersion(
       latest.owners.some(({ federationId }) => federationId === entry.federationId)
     )
       throw new InputError('STATE_BUSY', 'another process has begun an enrolment with this device state');
+    await attach(entry.payload, payload);
     return withStagedPolicies({
       ...withStagedPolicies(latest),
       owners: isStored ? latest.owners : [...latest.owners, owner.stored],

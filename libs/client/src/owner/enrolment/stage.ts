@@ -1,5 +1,5 @@
 /** The first phase of an enrolment: each guardian verifies and stores its parts and signs a receipt. */
-import { decodeBase64url, inSteps } from '@wardkeep/crypto/internal';
+import { inSteps } from '@wardkeep/crypto/internal';
 import {
   parseEnvelopeOf,
   ProtocolError,
@@ -10,9 +10,12 @@ import {
 } from '@wardkeep/protocol/internal';
 import {
   collect,
+  findStoredBytes,
   getFederationState,
   guardiansOf,
+  InputError,
   readState,
+  releaseBytes,
   TooFewGuardiansError,
   Transfer,
   quorumError,
@@ -116,9 +119,13 @@ async function sendParts(
   stored: StoredEnrolment,
   { version, known, guardians: recipients, need }: Delivery,
 ): Promise<Staging> {
+  if (recipients.length === 0) return { version, receipts: known, outcomes: [] };
   const { membership } = federation;
   const inForce = { configId: membership.current.id };
   const { token } = getFederationState(await readState(context), federation.federationId);
+  const payload = await findStoredBytes(context, stored.payload);
+  if (payload === null)
+    throw new InputError('ENROLMENT_OUTDATED', 'this device has lost the unfinished backup: drop it and enrol again');
   const common = {
     ...(token === null
       ? {}
@@ -127,7 +134,7 @@ async function sendParts(
     epochPart: stored.epochPart,
     policy: stored.policy,
     policyParcels: stored.policyParcels,
-    payload: decodeBase64url(stored.payload),
+    payload,
   };
   const parcels = new Map(stored.parcels.map(({ index, parcel }) => [index, parcel]));
   const policyId = parseEnvelopeOf(stored.policy, 'policy').id;
@@ -155,7 +162,7 @@ async function sendParts(
         step: 'stage',
         need: need - known.length,
         graceMs: GRACE_MS,
-        transfer: Transfer.of(context, { step: 'stage', bytes: common.payload.length, copies: guardians.length }),
+        transfer: Transfer.of(context, { step: 'stage', bytes: payload.length, copies: guardians.length }),
       },
     );
   const first = await ask(recipients, []);
@@ -164,6 +171,7 @@ async function sendParts(
   const needingProof = first.outcomes.filter(needsOwnerProof).map(({ index }) => index);
   const second =
     needingProof.length === 0 || given.length >= need ? null : await ask(guardiansOf(federation, needingProof), given);
+  releaseBytes(payload, context.store.attachments, context.transport);
   const receipts = [...given, ...(second?.ok.map(({ value }) => value) ?? [])];
   const outcomes = [
     ...first.outcomes.filter(({ index }) => second === null || !needingProof.includes(index)),

@@ -2,7 +2,7 @@
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import { takeOverOf } from '../../check-up/findings.js';
 import {
-  changeState,
+  changeStateAttaching,
   clientContext,
   encodeDeviceState,
   memoryStore,
@@ -14,6 +14,7 @@ import {
 } from '../../core/index.js';
 import { collectKeyReports, isAgreed } from '../../items/key-reports.js';
 import { getOwnerKey } from '../../owner/owner-key.js';
+import type { ImportedAttachments } from '../exported-attachments.js';
 import { findContested, findItem } from './merge-items.js';
 import { mergeStates } from './merge-states.js';
 import { verifyImported } from './verify-imported.js';
@@ -25,13 +26,19 @@ export type ImportContext = Pick<ClientContext, 'store'> & Partial<ClientContext
 export async function storeImported(
   context: ImportContext,
   imported: DeviceState,
-  { replace = false }: { readonly replace?: boolean },
+  { replace = false, attachments = [] }: { readonly replace?: boolean; readonly attachments?: ImportedAttachments },
 ): Promise<DeviceState> {
   await cryptoReady();
   await verifyImported(imported);
-  if (replace) return changeState(context, (own) => keepHighestEpochs(imported, own));
+  const store = (merge: (own: DeviceState) => DeviceState): Promise<DeviceState> =>
+    changeStateAttaching(context, async (own, attach) => {
+      const merged = merge(own);
+      for (const [attachment, bytes] of attachments) await attach(attachment, bytes);
+      return merged;
+    });
+  if (replace) return store((own) => keepHighestEpochs(imported, own));
   const takenOver = await findTakenOver(context, await readState(context), imported);
-  return changeState(context, (own) => {
+  return store((own) => {
     // A split stops the device's overview, and a stranger can make one in a federation of his own.
     if (own.federations.length > 0)
       for (const entry of imported.federations)
