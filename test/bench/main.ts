@@ -1,5 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import { parseArgs } from 'node:util';
+import { clientMemory } from './client-memory/section.js';
 import { firstVisit } from './device/first-visit.js';
 import { device } from './device/section.js';
 import { enrolment, fifteenGuardians, fiftyGuardians } from './enrolment/section.js';
@@ -38,6 +39,7 @@ const GROUPS = new Map<Section, string>([
   [slowLine, 'the largest backup over an owner’s slow line'],
   [slowGuardians, 'the largest backup over a slow line between guardians'],
   [idle, 'CPU time, disk writes and traffic of an idle node'],
+  [clientMemory, 'the client’s peak memory with ten large documents, and with the largest secret'],
   [memory, 'memory of an idle node, beside an empty application'],
 ]);
 const HEADLINE = [features];

@@ -51,9 +51,9 @@ export function launchChromium(flags: readonly string[] = []): Promise<Browser> 
   return launch(findShell(), [...ECONOMY_FLAGS, ...flags]);
 }
 
-/** Starts Chromium for a benchmark: with V8's defaults, and a temporary profile, so that IndexedDB writes to disk. */
-export const launchProfile = (flags: readonly string[]): Promise<BrowserContext> =>
-  chromium.launchPersistentContext('', optionsOf(findShell(), flags));
+/** Starts Chromium for a benchmark: with V8's defaults, and a profile, by default a temporary one, so that IndexedDB writes to disk. */
+export const launchProfile = (flags: readonly string[], folder = ''): Promise<BrowserContext> =>
+  chromium.launchPersistentContext(folder, optionsOf(findShell(), flags));
 
 /** Starts the full browser without a window, for what the headless shell lacks: a camera, error pages, installing a web app. */
 export const launchFullChromium = (flags: readonly string[] = []): Promise<Browser> => launch(findChromium(), flags);
