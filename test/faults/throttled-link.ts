@@ -20,7 +20,7 @@ class Lane {
       for (let at = 0; at < chunk.length && !stream.destroyed; at += SLICE_BYTES) {
         const slice = chunk.subarray(at, at + SLICE_BYTES);
         this.#freeAt = Math.max(this.#freeAt, performance.now()) + (8000 * slice.length) / this.bitsPerSecond;
-        await sleep(this.#freeAt - performance.now());
+        await sleep(Math.max(0, this.#freeAt - performance.now()));
         this.bytes += slice.length;
         stream.push(slice);
       }

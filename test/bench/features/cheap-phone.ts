@@ -11,7 +11,7 @@ import { need } from './job.js';
 const LINE = { bitsPerSecond: 1_600_000, roundTripMs: 150 };
 /** The page runs for a quarter of the time. */
 const TURN_MS = { running: 5, stopped: 15 };
-const TIMEOUT_MS = 300_000;
+const TIMEOUT_MS = Number(process.env.WARDKEEP_BROWSER_TIMEOUT_MS ?? 300_000);
 
 /** Chromium with a profile on disk, a slow line and a slow processor. */
 export class CheapPhone {

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 const QUIET_MS = 500;
 
-/** TCP proxies that count what devices and guardians send each other, headers included. Guardians' own traffic is left out. */
+/** TCP proxies that count what devices and guardians send each other, headers included. */
 export class Meter {
   bytes = 0;
   readonly #servers: Server[] = [];
@@ -14,14 +14,12 @@ export class Meter {
   async forward(from: number, to: number): Promise<void> {
     const server = createServer({ noDelay: true }, (caller) => {
       const node = connect({ host: '127.0.0.1', port: to, noDelay: true });
-      let isPeer = false;
-      caller.once('data', (head: Buffer) => (isPeer = /^[A-Z]+ \/peer\//.test(head.toString('latin1', 0, 16))));
       for (const [one, other] of [
         [caller, node],
         [node, caller],
       ] as const) {
         this.#sockets.add(one);
-        one.on('data', (chunk: Buffer) => (this.bytes += isPeer ? 0 : chunk.length));
+        one.on('data', (chunk: Buffer) => (this.bytes += chunk.length));
         // The other end reports a broken connection.
         one.on('error', () => other.destroy()).on('close', () => this.#sockets.delete(one));
         one.pipe(other);

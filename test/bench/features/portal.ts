@@ -43,8 +43,8 @@ async function typeSeed(page: Page): Promise<void> {
 
 const enrol = (chooseLock: (page: Page) => Promise<void>): Step => [
   () => '/protect',
-  async (page, { invite, identity }) => {
-    await steps.enterInvite(page, invite, identity);
+  async (page) => {
+    await page.locator('section', { hasText: 'Your guardians' }).getByRole('button').first().click();
     await typeSeed(page);
     await chooseLock(page);
     await press(page, 'Protect it now');

@@ -14,6 +14,7 @@ import { Meter } from './meter.js';
 /** What an owner or a guardian usually has. A scene multiplies each by its scale. */
 const USUAL = { items: 2, documents: 1, cases: 3, members: 30, slips: 3 };
 const DOCUMENT_BYTES = 100_000;
+const BYPASS_METER = `--import=${new URL('bypass-meter.js', import.meta.url).href}`;
 const QUORUM = [1, 2, 3];
 const ALL = [1, 2, 3, 4];
 const POLICIES = { openEnrolment: true, recoveryDelaySeconds: 0, inheritanceWaitingSeconds: 0, trial: true } as const;
@@ -39,14 +40,16 @@ export class Scene {
     await cryptoReady();
     const [world, meter] = [new World(), new Meter()];
     try {
-      for (const _ of ALL) {
-        const node = await world.makeNode({ environment: ENVIRONMENT });
-        // The meter takes the port in the node's URL.
-        const publicPort = await findFreePort();
-        await meter.forward(node.plan.publicPort, publicPort);
-        node.plan = { ...node.plan, publicPort };
-      }
+      // The meter takes the port in each node's URL.
+      const ports: Record<number, number> = {};
+      for (const _ of ALL) ports[(await world.makeNode()).plan.publicPort] = await findFreePort();
+      const environment = { ...ENVIRONMENT, WARDKEEP_BENCH_PORTS: JSON.stringify(ports) };
       const { nodes } = world;
+      for (const node of nodes) {
+        const publicPort = need(ports[node.plan.publicPort]);
+        await meter.forward(node.plan.publicPort, publicPort);
+        node.plan = { ...node.plan, publicPort, environment, preloads: [BYPASS_METER] };
+      }
       await Promise.all(nodes.map((node) => node.start()));
       const home = await world.serveApp();
       const proposal = await holdCeremony(nodes, { policies: POLICIES, home });
