@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { BrowserContext, Page } from 'playwright-core';
 import { launchProfile } from '../../browser/harness/chromium.js';
 import { openSlowLine, type SlowLine } from '../../browser/harness/slow-line.js';
-import { SIZES } from '../../browser/harness/tab.js';
+import { SIZES, storeNoBuild } from '../../browser/harness/tab.js';
 import { ignoreCodes } from '../../e2e/harness/index.js';
 import { peakMemoryOf } from '../frame/peak-memory.js';
 import type { Sample } from './features.js';
@@ -28,6 +28,8 @@ export class CheapPhone {
     try {
       const profile = await launchProfile([line.flag]);
       profile.setDefaultTimeout(TIMEOUT_MS);
+      // A service worker would keep the process of an earlier tab, and with it that tab's peak of memory.
+      await profile.addInitScript(storeNoBuild);
       return new CheapPhone(profile, line);
     } catch (error) {
       await line.close();

@@ -45,7 +45,7 @@ const TABLE = {
   'first-check-up': { title: 'First check-up' },
   'check-up': { title: 'Unchanged check-up', isRepeated: true, needsOnlyQuorum: true, mostKilobytes: 25 },
   'check-wallets': { title: '`checkWallets`, unchanged', isRepeated: true, needsOnlyQuorum: true, mostKilobytes: 25 },
-  kit: { title: 'Kit' },
+  kit: { title: 'Kit', prepare: (scene) => scene.member() },
   export: { title: 'Export keys' },
   import: { title: 'Import keys', prepare: keyFile },
   emergency: { title: 'Open share files', prepare: shareFiles },
@@ -59,7 +59,6 @@ const TABLE = {
   tasks: { title: 'Task list', prepare: cases, isRepeated: true },
   claim: { title: 'Open a claim', prepare: stranger, isFixed: true, needsOnlyQuorum: true },
   status: { title: 'Claim status', prepare: (scene) => scene.recovery(), needsOnlyQuorum: true },
-  wait: { title: 'A waiting claim’s hour', prepare: (scene) => scene.recovery(), mostKilobytes: 500 },
   veto: { title: 'Veto', prepare: falseClaim, needsOnlyQuorum: true },
   delete: { title: 'Delete', needsOnlyQuorum: true },
   recover: { title: 'Recover and take over', prepare: (scene) => scene.recovery('unlucky') },
@@ -74,6 +73,8 @@ const TABLE = {
   slips: { title: 'Make slips', prepare: members('slips') },
   members: { title: 'Member list', prepare: members('members'), isRepeated: true },
   health: { title: 'Health', isRepeated: true },
+  // It comes last, because it leaves the nodes' clocks ahead.
+  wait: { title: 'A waiting claim’s hour', prepare: (scene) => scene.recovery(), mostKilobytes: 500 },
 } satisfies Record<string, Feature>;
 
 export type FeatureName = keyof typeof TABLE;

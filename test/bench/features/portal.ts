@@ -5,10 +5,11 @@ import { pathToFileURL } from 'node:url';
 import type { Page, Request } from 'playwright-core';
 import { ROOT } from '#scripts/processes.mjs';
 import { plantState } from '../../browser/harness/leave-steps.js';
-import { addPerson, saveBeneficiaries } from '../../browser/harness/life-event-steps.js';
+import { addPerson } from '../../browser/harness/life-event-steps.js';
 import * as steps from '../../browser/harness/portal-steps.js';
 import { finishRestoring, keepConditions, openBackups } from '../../browser/harness/restore-steps.js';
 import { hold, textOfDownload } from '../../browser/harness/tab.js';
+import type { GuardianNode } from '../../e2e/harness/index.js';
 import { CheapPhone } from './cheap-phone.js';
 import type { FeatureName, Interface } from './features.js';
 import * as given from './job.js';
@@ -21,7 +22,7 @@ const EMERGENCY_PAGE = pathToFileURL(join(ROOT, 'apps/portal/emergency/dist/inde
 /** It has the app's origin, and runs nothing. */
 const IDLE_PAGE = 'icon-192.png';
 const HOUR_MS = 3_600_000;
-const CLOCK_STEP_MS = 10_000;
+const CLOCK_STEP_MS = 5000;
 
 const press = (page: Page, name: string | RegExp): Promise<void> => page.getByRole('button', { name }).click();
 const see = (page: Page, text: string | RegExp): Promise<void> => page.getByText(text).first().waitFor();
@@ -36,7 +37,6 @@ const ofItem = (screen: string) => (job: Job) => `/backups/${job.backupId}/${scr
 const ofClaim = (list: string) => (job: Job) => `/${list}/${need(job.claimId)}`;
 
 async function typeSeed(page: Page): Promise<void> {
-  await page.getByRole('radio', { name: 'Wallet seed' }).check();
   await page.getByRole('textbox', { name: 'Wallet seed' }).fill(given.SEED);
   await steps.clickContinue(page);
 }
@@ -100,7 +100,14 @@ const STEPS: Partial<Record<FeatureName, Step>> = {
       await page.getByRole('heading', { name: 'My backups' }).waitFor();
     },
   ],
-  heirs: [ofItem('beneficiaries'), (page) => addPerson(page, given.NEW_HEIR).then(() => saveBeneficiaries(page))],
+  heirs: [
+    ofItem('beneficiaries'),
+    async (page) => {
+      await addPerson(page, given.NEW_HEIR);
+      await press(page, 'Save changes');
+      await see(page, 'Heirs changed');
+    },
+  ],
   renew: [
     ofItem('change'),
     async (page) => {
@@ -149,22 +156,25 @@ const STEPS: Partial<Record<FeatureName, Step>> = {
   inherit: [ofClaim('heirs'), (page, job) => press(page, /^Open \d+ items/).then(() => untilOpened(page, job))],
 };
 
-/** Fires an hour of the page's timers, and lets each poll finish. */
-async function passHour(page: Page): Promise<void> {
+/** Lets an hour pass in steps for the page, its worker and the nodes, and lets each poll finish. */
+async function passHour(page: Page, nodes: readonly GuardianNode[]): Promise<void> {
   const pending = new Set<Request>();
   let activeAt = 0;
   const end = (request: Request): void => {
     pending.delete(request);
     activeAt = performance.now();
   };
-  page
-    .on('request', (request) => pending.add(request))
-    .on('requestfinished', end)
-    .on('requestfailed', end);
-  for (let passed = 0; passed < HOUR_MS; passed += CLOCK_STEP_MS) {
+  page.on('request', (request) => pending.add(request));
+  page.on('requestfinished', end).on('requestfailed', end);
+  const worker = need(page.workers()[0]);
+  await worker.evaluate('{ const { now } = Date; self.shiftMs = 0; Date.now = () => now() + self.shiftMs; }');
+  const begun = performance.now();
+  for (let shiftMs = CLOCK_STEP_MS; shiftMs + performance.now() - begun < HOUR_MS; shiftMs += CLOCK_STEP_MS) {
+    for (const node of nodes) node.shiftClock(shiftMs);
+    await worker.evaluate(`self.shiftMs = ${String(shiftMs)}`);
     await page.clock.fastForward(CLOCK_STEP_MS);
-    do await sleep(40);
-    while (pending.size > 0 || performance.now() - activeAt < 200);
+    do await sleep(30);
+    while (pending.size > 0 || performance.now() - activeAt < 100);
   }
 }
 
@@ -191,7 +201,7 @@ export const portal: Interface = {
         if (feature !== 'wait') return () => phone.measure(visit);
         await page.clock.install();
         await visit();
-        return () => passHour(page).then(async () => ({ ms: null, peakMib: await phone.peakMemory() }));
+        return () => passHour(page, nodes).then(async () => ({ ms: null, peakMib: await phone.peakMemory() }));
       },
       async close() {
         for (const phone of phones.values()) await phone.close();

@@ -1,7 +1,14 @@
 import { randomBytes } from 'node:crypto';
 import { writeFile } from 'node:fs/promises';
-import { type ClientContext, claimStatus, nameExecutors, protectWallet } from '@wardkeep/client/internal';
-import { cryptoReady, encodeBech32m } from '@wardkeep/crypto/internal';
+import {
+  type ClientContext,
+  claimStatus,
+  enrol,
+  nameExecutors,
+  openFederation,
+  protectWallet,
+} from '@wardkeep/client/internal';
+import { cryptoReady, encodeBech32m, SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { DEFAULT_INHERITANCE, EMPTY_PLAN, LIMITS } from '@wardkeep/protocol/internal';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import { type Answer, holdCeremony, RunningFederation, waitFor, World } from '../../e2e/harness/index.js';
@@ -36,14 +43,15 @@ export class Scene {
     private readonly scale: number,
   ) {}
 
-  static async open(scale: number): Promise<Scene> {
+  /** @param passesTime - lets the nodes' clocks be shifted, which costs them a file read each time */
+  static async open(scale: number, passesTime: boolean): Promise<Scene> {
     await cryptoReady();
     const [world, meter] = [new World(), new Meter()];
     try {
       // The meter takes the port in each node's URL.
       const ports: Record<number, number> = {};
       for (const _ of ALL) ports[(await world.makeNode()).plan.publicPort] = await findFreePort();
-      const environment = { ...ENVIRONMENT, WARDKEEP_BENCH_PORTS: JSON.stringify(ports) };
+      const environment = { ...(passesTime ? {} : ENVIRONMENT), WARDKEEP_BENCH_PORTS: JSON.stringify(ports) };
       const { nodes } = world;
       for (const node of nodes) {
         const publicPort = need(ports[node.plan.publicPort]);
@@ -110,6 +118,17 @@ export class Scene {
     for (const each of wallets) items.push(await protectWallet(context, { ...settings, wallet: each }));
     const { federationId, backupId } = need(items[0]);
     return { device: await this.device(context), identity, federationId, backupId, wallets };
+  }
+
+  /** An owner whose items are locked by her name, so that her kit lists them. */
+  async member(): Promise<Owner> {
+    const [context, identity] = [await claims.joinedDevice(this.federation), claims.newIdentity()];
+    const secrets = [{ label: 'Savings', kind: 'bip39', bytes: SecretBytes.from(utf8(SEED)) }];
+    const request = { identity, remembersName: true, lock: 'name', contact: PHONE, secrets } as const;
+    const { backupId } = await enrol(context, request);
+    const { federationId } = await openFederation(context);
+    for (let items = 1; items < this.countOf('items'); items++) await enrol(context, request);
+    return { device: await this.device(context), identity, federationId, backupId, wallets: [] };
   }
 
   /** Her recovery on a new device, which a quorum has approved. */

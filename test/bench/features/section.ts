@@ -66,7 +66,7 @@ interface Run {
 }
 
 async function runPass({ through, pass, chosen, usual }: Run, options: BenchOptions, part: MeasurePart) {
-  const scene = await Scene.open(PASSES[pass].scale);
+  const scene = await Scene.open(PASSES[pass].scale, chosen.includes('wait'));
   let session: Session | undefined;
   try {
     const opened = (session = await INTERFACES[through]!.open(scene, options));

@@ -26,7 +26,7 @@ function stopAnimations(): void {
 }
 
 /** Runs in a page. A stored build would cost every test time, and hide its files from `route`. Other workers are unaffected. */
-function storeNoBuild(): void {
+export function storeNoBuild(): void {
   const { serviceWorker } = navigator as Partial<Navigator>;
   if (serviceWorker === undefined) return;
   const register = serviceWorker.register.bind(serviceWorker);
