@@ -64,7 +64,7 @@ impl Http for RustlsHttp {
     async fn send(&self, request: HttpRequest) -> Result<HttpResponse, BoxError> {
         let mut outgoing = self.0.request(request.method.parse()?, request.url).headers((&request.headers).try_into()?);
         if let Some(body) = request.body {
-            outgoing = outgoing.body(body.expose().to_vec());
+            outgoing = outgoing.body(body.into_vec());
         }
         let mut response = outgoing.send().await.map_err(reqwest::Error::without_url)?;
         let mut body = Vec::new();

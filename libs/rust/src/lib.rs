@@ -25,5 +25,5 @@ pub use error::{BoxError, Error};
 pub use http::{Http, HttpRequest, HttpResponse, RustlsHttp};
 pub use inputs::{Invite, MinReceipts};
 pub use secret::{Secret, SecretBytes};
-pub use store::{FileStore, Store};
+pub use store::{Attachments, FileStore, Store};
 pub use wording::{Wording, WordingOptions, describe_error, describe_notice};

@@ -46,6 +46,11 @@ impl SecretBytes {
         &self.0
     }
 
+    /// Gives up the bytes without a copy. They are then no longer wiped.
+    pub(crate) fn into_vec(mut self) -> Vec<u8> {
+        std::mem::take(&mut self.0)
+    }
+
     /// The form for an argument that is a `Uint8Array` in TypeScript.
     pub(crate) fn as_array(&self) -> impl Serialize + Send {
         Tagged::Array(BASE64_URL_SAFE_NO_PAD.encode(self.expose()).into())

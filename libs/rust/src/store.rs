@@ -1,6 +1,6 @@
 //! Where the device state is kept.
 
-use crate::{BoxError, Error, ErrorCode, Secret, async_trait, client::current_runtime};
+use crate::{BoxError, Error, ErrorCode, Secret, SecretBytes, async_trait, client::current_runtime};
 use chacha20poly1305::XChaCha20Poly1305;
 use chacha20poly1305::aead::{Aead, KeyInit, Payload};
 use std::fs::{self, DirBuilder, File, TryLockError};
@@ -17,6 +17,27 @@ pub trait Store: Send + Sync + 'static {
 
     /// Replaces the text atomically, and returns once it is durable. The client waits for as long as that takes.
     async fn save(&self, text: Secret) -> Result<(), BoxError>;
+
+    /// Without them, the text also holds documents and large backups until guardians have them, which can be 150 MB.
+    fn attachments(&self) -> Option<&dyn Attachments> {
+        None
+    }
+}
+
+/// Holds byte strings of up to 16 MiB beside the state. They are already encrypted. A name is 64 hexadecimal digits.
+#[async_trait]
+pub trait Attachments: Send + Sync {
+    /// Returns `None` only if there is none of this name.
+    async fn load_attachment(&self, name: String) -> Result<Option<SecretBytes>, BoxError>;
+
+    /// Stores the bytes atomically, and returns once they are durable.
+    async fn save_attachment(&self, name: String, bytes: SecretBytes) -> Result<(), BoxError>;
+
+    /// The client removes only what [`Attachments::list_attachments`] has named.
+    async fn remove_attachment(&self, name: String) -> Result<(), BoxError>;
+
+    /// The names of all stored byte strings.
+    async fn list_attachments(&self) -> Result<Vec<String>, BoxError>;
 }
 
 /// The state file is this header, a random nonce, and the ciphertext with the header as associated data.
@@ -24,6 +45,7 @@ const HEADER: &[u8] = b"wardkeep device state 1\n";
 const NONCE_BYTES: usize = 24;
 const STATE_FILE: &str = "state.encrypted";
 const NEXT_FILE: &str = "state.encrypted.next";
+const ATTACHMENT: &str = "attachment-";
 const LOCK_FILE: &str = "state.encrypted.lock";
 
 /// A [`Store`] in a folder, encrypted with XChaCha20-Poly1305. A crash leaves either the old or the new state.
@@ -50,18 +72,63 @@ impl std::fmt::Debug for FileStore {
     }
 }
 
-// The blocking task owns the guard, so a later call also waits for the write of a dropped future.
+impl FileStore {
+    /// The blocking task owns the guard, so a later call also waits for the write of a dropped future.
+    async fn with_folder<T: Send + 'static>(
+        &self,
+        work: impl FnOnce(&Folder) -> Result<T, BoxError> + Send + 'static,
+    ) -> Result<T, BoxError> {
+        let folder = self.0.clone().lock_owned().await;
+        blocking(move || work(&folder)).await
+    }
+}
+
 #[async_trait]
 impl Store for FileStore {
     async fn load(&self) -> Result<Option<Secret>, BoxError> {
-        let folder = self.0.clone().lock_owned().await;
-        blocking(move || folder.read()).await
+        self.with_folder(Folder::read).await
     }
 
     async fn save(&self, text: Secret) -> Result<(), BoxError> {
-        let folder = self.0.clone().lock_owned().await;
-        blocking(move || folder.write(&text)).await
+        self.with_folder(move |folder| folder.write(&text)).await
     }
+
+    fn attachments(&self) -> Option<&dyn Attachments> {
+        Some(self)
+    }
+}
+
+#[async_trait]
+impl Attachments for FileStore {
+    async fn load_attachment(&self, name: String) -> Result<Option<SecretBytes>, BoxError> {
+        self.with_folder(move |folder| Ok(folder.find(&file_of(&name)?)?.map(SecretBytes::from))).await
+    }
+
+    async fn save_attachment(&self, name: String, bytes: SecretBytes) -> Result<(), BoxError> {
+        self.with_folder(move |folder| folder.replace(&file_of(&name)?, bytes.expose())).await
+    }
+
+    async fn remove_attachment(&self, name: String) -> Result<(), BoxError> {
+        self.with_folder(move |folder| Ok(fs::remove_file(folder.path.join(file_of(&name)?))?)).await
+    }
+
+    async fn list_attachments(&self) -> Result<Vec<String>, BoxError> {
+        self.with_folder(|folder| {
+            let files = fs::read_dir(&folder.path)?.map(|entry| Ok(entry?.file_name()));
+            let files = files.collect::<io::Result<Vec<_>>>()?;
+            let names = files.iter().filter_map(|file| file.to_str()?.strip_prefix(ATTACHMENT));
+            Ok(names.filter(|name| is_name(name)).map(String::from).collect())
+        })
+        .await
+    }
+}
+
+fn is_name(name: &str) -> bool {
+    name.len() == 64 && name.bytes().all(|each| each.is_ascii_hexdigit())
+}
+
+fn file_of(name: &str) -> Result<String, BoxError> {
+    is_name(name).then(|| format!("{ATTACHMENT}{name}")).ok_or("an attachment's name must be 64 hex digits".into())
 }
 
 async fn blocking<T: Send + 'static>(
@@ -91,11 +158,15 @@ impl Folder {
         Ok(folder)
     }
 
+    fn find(&self, name: &str) -> io::Result<Option<Vec<u8>>> {
+        match fs::read(self.path.join(name)) {
+            Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
+            result => result.map(Some),
+        }
+    }
+
     fn read(&self) -> Result<Option<Secret>, BoxError> {
-        let file = match fs::read(self.path.join(STATE_FILE)) {
-            Err(error) if error.kind() == ErrorKind::NotFound => return Ok(None),
-            result => result?,
-        };
+        let Some(file) = self.find(STATE_FILE)? else { return Ok(None) };
         let unreadable = || Error::new(ErrorCode::StoreUnreadable, "the key is wrong, or the state file is damaged");
         Ok(Some(self.decrypt(&file).ok_or_else(unreadable)?))
     }
@@ -111,11 +182,15 @@ impl Folder {
         getrandom::fill(&mut nonce).map_err(|error| error.to_string())?;
         let payload = Payload { msg: text.expose().as_bytes(), aad: HEADER };
         let ciphertext = self.cipher.encrypt(&nonce.into(), payload).or(Err("the state is too large to encrypt"))?;
+        self.replace(STATE_FILE, &[HEADER, &nonce, &ciphertext].concat())
+    }
+
+    fn replace(&self, name: &str, content: &[u8]) -> Result<(), BoxError> {
         let next = self.path.join(NEXT_FILE);
         let mut file = create_file(&next)?;
-        file.write_all(&[HEADER, &nonce, &ciphertext].concat())?;
+        file.write_all(content)?;
         file.sync_all()?;
-        fs::rename(next, self.path.join(STATE_FILE))?;
+        fs::rename(next, self.path.join(name))?;
         Ok(sync_folder(&self.path)?)
     }
 }

@@ -61,28 +61,44 @@ export function connect(native, primitives, finish) {
     setTimeout: (callback, ms = 0) => start('timer', { ms }, () => callback()),
     clearTimeout: cancel,
     argon2id: (password, salt, params) => ask('argon2id', { password, salt, ...params }),
-    http: (request) => ask('http', request),
+    http(request) {
+      const response = ask('http', request);
+      // The crate has copied the body, which may have megabytes.
+      request.body?.buffer.transfer(0);
+      return response;
+    },
     primitives,
   });
-  const plain = clientContext({ store: { load: () => ask('load', {}), save: (text) => ask('save', { text }) } });
+  const attachments = {
+    load: (name) => ask('attachment', { action: 'load', name }),
+    save: (name, bytes) => ask('attachment', { action: 'save', name, bytes }),
+    remove: (name) => ask('attachment', { action: 'remove', name }),
+    list: () => ask('attachment', { action: 'list' }),
+  };
+  const store = { load: () => ask('load', {}), save: (text) => ask('save', { text }) };
+  const plain = clientContext({ store: native.hasAttachments ? { ...store, attachments } : store });
   const context = { ...plain, clock: { ...plain.clock, now: native.now } };
 
-  async function run(name, withContext, json) {
+  /** Not async, so that the JSON is freed while the call runs. */
+  function run(name, withContext, json) {
     if (!Object.hasOwn(Wardkeep, name)) throw failure('INPUT_INVALID', `the client has no function ${name}`);
     // Serde writes both `()` and `None` as null.
     const given = JSON.parse(json, reviver) ?? [];
     if (!Array.isArray(given)) throw failure('INPUT_INVALID', 'arguments must be a tuple or an array');
     const args = given.map((each) => each ?? undefined);
-    const result = await Wardkeep[name](...(withContext ? [context, ...args] : args));
-    return JSON.stringify({ Ok: result ?? null }, replacer);
+    return Wardkeep[name](...(withContext ? [context, ...args] : args));
   }
+
+  const answer = (id, outcome) =>
+    outcome.then(
+      (json) => finish(id, json),
+      (error) => finish(id, JSON.stringify({ Err: describe(error) }, replacer)),
+    );
 
   return {
     call(id, ...call) {
-      run(...call).then(
-        (json) => finish(id, json),
-        (error) => finish(id, JSON.stringify({ Err: describe(error) }, replacer)),
-      );
+      const encode = (result) => JSON.stringify({ Ok: result ?? null }, replacer);
+      answer(id, Promise.try(run, ...call).then(encode));
     },
     /** With a `code`, the output is an error's message. */
     settle(id, output, code) {

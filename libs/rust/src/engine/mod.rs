@@ -102,7 +102,10 @@ impl Engine {
                 Event::Call(Call { name, with_context, arguments, reply }) => {
                     last_call += 1;
                     self.calls.borrow_mut().insert(last_call, reply);
-                    call.call((last_call, name, with_context, arguments.expose()))?
+                    // Megabytes of arguments are freed here before the script parses its own copy.
+                    let json = rquickjs::String::from_str(ctx.clone(), arguments.expose())?;
+                    drop(arguments);
+                    call.call((last_call, name, with_context, json))?
                 }
                 Event::Served(id, Ok(output)) => settle.call((id, output))?,
                 Event::Served(id, Err(error)) => settle.call((id, error.message, error.code.to_string()))?,

@@ -27,6 +27,7 @@ pub(crate) enum Output {
     Nothing,
     Text(Secret),
     Bytes(Bytes),
+    Names(Vec<String>),
     Response(HttpResponse),
 }
 
@@ -36,6 +37,7 @@ impl<'js> IntoJs<'js> for Output {
             Self::Nothing => Ok(Value::new_null(ctx.clone())),
             Self::Text(text) => text.expose().into_js(ctx),
             Self::Bytes(bytes) => bytes.into_js(ctx),
+            Self::Names(names) => names.into_js(ctx),
             Self::Response(HttpResponse { status, headers, body }) => {
                 let response = Object::new(ctx.clone())?;
                 response.set("status", status)?;
@@ -101,12 +103,13 @@ impl Needs {
     /// The `native` argument of `glue.js`.
     pub fn functions<'js>(self: &Rc<Self>, ctx: &Ctx<'js>) -> rquickjs::Result<Object<'js>> {
         let native = Object::new(ctx.clone())?;
-        let starts: [(&str, Start); 5] = [
+        let starts: [(&str, Start); 6] = [
             ("timer", Self::timer),
             ("http", Self::http),
             ("argon2id", Self::argon2id),
             ("load", Self::load),
             ("save", Self::save),
+            ("attachment", Self::attachment),
         ];
         for (name, start) in starts {
             let needs = self.clone();
@@ -119,6 +122,7 @@ impl Needs {
         native.set("cancel", Func::from(move |id: u64| drop(needs.pending.borrow_mut().remove(&id))))?;
         let clock = self.host.clock.clone();
         native.set("now", Func::from(move || ms_of(clock.now()) as f64))?;
+        native.set("hasAttachments", self.host.store.store.attachments().is_some())?;
         native.set("randomBytes", Func::from(primitives::random_bytes))?;
         Ok(native)
     }
@@ -184,6 +188,29 @@ impl Needs {
         let (shared, report) = (self.host.store.clone(), self.report(id, ErrorCode::StoreFailed));
         let output = |text: Option<Secret>| text.map_or(Output::Nothing, Output::Text);
         self.host.runtime.spawn(async move { report.finish(shared.store.load().await.map(output)) });
+        Ok(Pending::Work)
+    }
+
+    fn attachment(&self, id: u64, input: Object<'_>) -> rquickjs::Result<Pending> {
+        let (action, name): (String, Option<String>) = (input.get("action")?, input.get("name")?);
+        let bytes: Option<Bytes> = input.get("bytes")?;
+        let (shared, report) = (self.host.store.clone(), self.report(id, ErrorCode::StoreFailed));
+        let work = async move {
+            let store = shared.store.attachments().ok_or("the store no longer has attachments")?;
+            match (action.as_str(), name, bytes) {
+                ("load", Some(name), _) => {
+                    let found = store.load_attachment(name).await?;
+                    Ok(found.map_or(Output::Nothing, |bytes| Output::Bytes(Bytes(bytes))))
+                }
+                ("save", Some(name), Some(bytes)) => {
+                    store.save_attachment(name, bytes.0).await.map(|()| Output::Nothing)
+                }
+                ("remove", Some(name), _) => store.remove_attachment(name).await.map(|()| Output::Nothing),
+                ("list", ..) => store.list_attachments().await.map(Output::Names),
+                _ => Err("unknown action on attachments".into()),
+            }
+        };
+        self.host.runtime.spawn(async move { report.finish(work.await) });
         Ok(Pending::Work)
     }
 

@@ -58,3 +58,23 @@ async fn keeps_the_old_state_after_an_interrupted_or_failed_save() {
     store.save("third".into()).await.unwrap_err();
     assert_eq!(store.load().await.unwrap(), Some("second".into()));
 }
+
+#[tokio::test]
+async fn keeps_the_scripts_attachments_beside_the_state() {
+    let folder = tempfile::tempdir().unwrap();
+    let functions = "async run({ store: { attachments } }) {
+        const [kept, removed] = ['a', 'b'].map((digit) => digit.repeat(64));
+        for (const name of [kept, removed]) await attachments.save(name, Uint8Array.of(1, 2));
+        await attachments.remove(removed);
+        return [await attachments.list(), [...(await attachments.load(kept))], await attachments.load(removed)];
+    }, has: ({ store }) => 'attachments' in store";
+    let client = scripted(FileStore::open(folder.path(), KEY).await.unwrap(), functions).await.unwrap();
+    let found: (Vec<String>, Vec<u8>, Option<u8>) = client.call("run", ()).await.unwrap();
+    assert_eq!(found, (vec!["a".repeat(64)], vec![1, 2], None));
+    client.close().await;
+    let store = FileStore::open(folder.path(), KEY).await.unwrap();
+    assert_eq!(store.load_attachment("a".repeat(64)).await.unwrap(), Some(vec![1, 2].into()));
+    store.load_attachment("../state.encrypted".into()).await.unwrap_err();
+    let plain = scripted(MemoryStore::default(), functions).await.unwrap();
+    assert!(!plain.call::<bool>("has", ()).await.unwrap());
+}
