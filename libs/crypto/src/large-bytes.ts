@@ -57,6 +57,10 @@ export function decodeLargeBase64url(text: string | Uint8Array): Bytes {
   return bytes;
 }
 
+const DOUBLED_UP_TO_BYTES = 1024 * 1024;
+/** Pages cost nothing until they are written. glibc returns a block above 32 MiB to the system, but may keep a smaller one. */
+const RESERVED_BYTES = 33 * 1024 * 1024;
+
 /** Collects chunks in one buffer. A list of them would outlive the young generation, and one-byte chunks would make it huge. */
 export class GrowingBytes {
   #buffer: Bytes;
@@ -78,7 +82,8 @@ export class GrowingBytes {
   append(chunk: Uint8Array): void {
     const needed = this.#length + chunk.length;
     if (needed > this.#buffer.length) {
-      const grown = new Uint8Array(Math.max(needed, 2 * this.#buffer.length));
+      const least = needed > DOUBLED_UP_TO_BYTES ? RESERVED_BYTES : 0;
+      const grown = new Uint8Array(Math.max(needed, 2 * this.#buffer.length, least));
       consumeBytes(this.bytes, (old) => grown.set(old));
       this.#buffer = grown;
     }
