@@ -10,7 +10,7 @@ const commandsIn = (sources: readonly string[]): string[] =>
 
 describe('when a program is only asked for its version or help', () => {
   it.each([
-    ['wardkeep', '--version', /^\d+\.\d+\.\d+\+/, 150_000],
+    ['wardkeep', '--version', /^\d+\.\d+\.\d+\+/, 25_000],
     ['wardkeep', '--help', /^ {2}enrol +back up secrets/m, 150_000],
     ['wardkeep-guardian', '--version', /^\d+\.\d+\.\d+\+/, 25_000],
     ['wardkeep-guardian', '--help', /^usage: wardkeep-guardian/, 25_000],

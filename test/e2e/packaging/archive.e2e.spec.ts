@@ -119,7 +119,7 @@ describe('when npm installs the archive into an empty prefix', () => {
   it.each(['wardkeep', 'wardkeep-guardian'])('provides a %s command that loads little to print its version', (name) => {
     const { stdout, bytes } = loadedBy(installed(`bin/${name}`), '--version');
     expect(stdout).toMatch(/^\d+\.\d+\.\d+\+/);
-    expect(bytes).toBeLessThan(150_000);
+    expect(bytes).toBeLessThan(25_000);
   });
 
   it('provides a wardkeep command that enrols and recovers outside the checkout', async () => {

@@ -1,5 +1,5 @@
 import { type ClientContext, listNameChanges, type NameChange, readState } from '@wardkeep/client/internal';
-import { type CommandOutcome } from '../command/define-command.js';
+import type { CommandOutcome } from '../command/define-command.js';
 import { shownLabel, willIdsOf } from './choose-backup.js';
 import { nameOf } from './policy.view.js';
 import { fetchUnrestored, unrestoredLines } from './unrestored.js';

@@ -131,8 +131,7 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   NOT_CLAIMED: 'Open a claim first: wardkeep claim open INVITE',
   INVITE_EXPIRED: 'Ask a guardian for a new invite. This one can still open a claim: wardkeep claim open',
   INVITE_USED_UP: 'Ask a guardian for a new slip or invite. This one can still open a claim: wardkeep claim open',
-  INVITE_HELD:
-    'If that enrolment is yours, finish it on its device. Otherwise try later, or ask a guardian for a new invite.',
+  INVITE_HELD: 'If that enrolment is yours, finish it on its device. Otherwise wait, or ask for a new invite.',
   INVITE_OTHER_NAME: 'Use the name on your slip, or ask a guardian for a slip with this name, then: wardkeep join SLIP',
   INVITE_REVOKED: 'Ask a guardian for a new slip or invite. This one can still open a claim: wardkeep claim open',
   INVITE_UNKNOWN: 'The guardians may have lost this invite in a restore. Ask for a new one, then: wardkeep join INVITE',
@@ -144,8 +143,7 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   INVITE_PREFIX: 'Copy the whole code; it is one long word that begins with wk1.',
   INVITE_IS_ADDRESS:
     'The guardian at that address can give you an invite. To recover, the address is enough: wardkeep claim open',
-  INVITE_IS_CARD:
-    'Cards are for guardians who are founding a federation. Ask one of them for an invite; it begins with wk1.',
+  INVITE_IS_CARD: 'Cards are for guardians who start a federation. Ask one of them for an invite; it begins with wk1.',
   INVITE_IS_WORDS: 'Copy the whole code; it is one long word that begins with wk1. Nothing was sent.',
   ADDRESS_INVALID: "An address looks like https://guardian.example. See the owner's kit, or ask a guardian.",
   ADDRESS_INSECURE: 'Type the address with https:// at the beginning.',

@@ -12,7 +12,7 @@ import {
   readState,
   type StoredBackup,
 } from '@wardkeep/client/internal';
-import { type BackupId } from '@wardkeep/protocol/internal';
+import type { BackupId } from '@wardkeep/protocol/internal';
 import { findPhoneNumbers } from '@wardkeep/protocol/internal/phone-number';
 import type { Terminal } from '../terminal/terminal.js';
 import { offerConfirmation } from './offer-confirmation.js';

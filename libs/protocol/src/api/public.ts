@@ -19,13 +19,13 @@ import {
   inIndexOrder,
   nonceField,
   pointField,
-  signingKeyField,
   statementIdField,
   timestampField,
 } from '../statements/fields.js';
 import { knownPartsField } from './known-parts.js';
 import { claimedBackup, claimedWill, disputeField, unavailableBackup } from './claimed-items.js';
 
+export * from './check-invite.js';
 export * from './check-up.js';
 
 /** A message sealed by HPKE, base64url. X-Wing adds 1,088 bytes more than X25519. */
@@ -288,26 +288,6 @@ export const problemResponse = z.looseObject({
   requestId: z.string().optional(),
 });
 export type Problem = z.infer<typeof problemResponse>;
-
-/** POST /v1/enrolments/invite: whether an invite admits a new owner. If not, the response is the problem that staging would give. */
-export const checkInviteRequest = z.object({
-  tokenKey: inviteUse.shape.tokenKey,
-  /** Asks for a turn to stage with this owner key, so that devices do not split the last uses between them. */
-  turn: z
-    .object({
-      ownerKey: signingKeyField,
-      tokenSignature: inviteUse.shape.tokenSignature,
-      /** Gives the turn back. */
-      isLeaving: z.boolean().optional(),
-    })
-    .optional(),
-});
-export type CheckInviteRequest = z.infer<typeof checkInviteRequest>;
-export const checkInviteResponse = z.object({
-  /** `wait` answers only a request for a turn: other devices have the turns that are left. */
-  status: z.enum(['open', 'wait']),
-});
-export type CheckInviteResponse = z.infer<typeof checkInviteResponse>;
 
 /** GET /v1/portal: the portal files that a node serves, and their digest. */
 export interface PortalResponse {
