@@ -2,6 +2,7 @@
 // compared directly.
 import type { IncomingMessage } from 'node:http';
 import { isIP } from 'node:net';
+import { memoize } from '@wardkeep/crypto/internal';
 import type { Request } from 'express';
 import { isLoopback } from '../config/node-config.js';
 import { findAddress, isIPv6 } from './ip-address.js';
@@ -43,7 +44,10 @@ export function callerOf(request: Request): string {
   return subscriber === null || isLoopback(subscriber) ? `behind ${peer}` : subscriber;
 }
 
+/** Several checks of each request ask for its connection's subscriber, and parsing an address is slow. */
+const readPeer = memoize((address) => ({ subscriber: subscriberOf(address) ?? 'nobody' }), 256);
+
 /** @returns The subscriber at the other end of a request's connection. */
 export function peerOf({ socket }: Pick<IncomingMessage, 'socket'>): string {
-  return subscriberOf(socket.remoteAddress ?? '') ?? 'nobody';
+  return readPeer(socket.remoteAddress ?? '').subscriber;
 }
