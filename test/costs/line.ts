@@ -1,7 +1,10 @@
 import { clientContext, type ClientContext, memoryStore, TransportError } from '@wardkeep/client/internal';
 import { encodeBodyWhole } from '@wardkeep/protocol/internal';
 import type { Federation } from '../simulation/world/federation.js';
+import { PeerUnreachableError } from '../simulation/world/product.js';
 import { abortableSleep } from '../simulation/world/virtual-time.js';
+
+const PEER_TIMEOUT_MS = 10_000;
 
 /** The line between devices and guardians. It counts what crosses it, and makes guardians slow. */
 export class Line {
@@ -13,7 +16,17 @@ export class Line {
   /** By guardian index, the milliseconds that a request takes. */
   delays: Readonly<Record<number, number>> = {};
 
-  constructor(private readonly federation: Federation) {}
+  constructor(private readonly federation: Federation) {
+    const { network } = federation.site;
+    const sendToPeer = network.sendToPeer.bind(network);
+    // A guardian who hangs for devices hangs for his peers too.
+    network.sendToPeer = async (from, request) => {
+      const at = federation.guardians.findIndex(({ url }) => request.url.startsWith(`${url}/`));
+      if (this.delays[at + 1] !== Infinity) return sendToPeer(from, request);
+      await abortableSleep(PEER_TIMEOUT_MS, undefined, request.signal && { signal: request.signal }).catch(() => null);
+      throw new PeerUnreachableError('CONNECTION_FAILED', 'the guardian hangs');
+    };
+  }
 
   /** A device that has joined. */
   newDevice(): Promise<ClientContext> {

@@ -1,5 +1,6 @@
 import type { Federation, Size } from '../simulation/world/federation.js';
 import { measureCheckUps } from './check-ups.js';
+import { measureWaits } from './waits.js';
 
 export interface Scene {
   readonly size: Size;
@@ -8,4 +9,5 @@ export interface Scene {
 
 export const SCENES = {
   'check-ups': { size: '3-of-4', play: measureCheckUps },
+  waits: { size: '3-of-5', play: measureWaits },
 } satisfies Record<string, Scene>;

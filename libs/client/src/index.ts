@@ -59,7 +59,7 @@ export { listUnreachableGuardians } from './federation/list-unreachable-guardian
 export { canEnrolWithoutSpare } from './owner/can-enrol-without-spare.js';
 export { checkInForOwner, type OwnerCheckInResult } from './owner/check-in-for-owner.js';
 export { checkIn, type CheckInResult } from './owner/check-in.js';
-export { checkUp } from './check-up/check-up.js';
+export { checkUp, checkUpFully } from './check-up/check-up.js';
 export type {
   AttendedRestores,
   BackupHealth,
@@ -175,7 +175,7 @@ export { estateRecord } from './executor/estate-record.js';
 export { joinStatus, type JoinStatusReport } from './executor/join-status.js';
 
 // Fedimint wallets
-export { checkWallets } from './wallet/check-wallets.js';
+export { checkWallets, checkWalletsFully } from './wallet/check-wallets.js';
 export { fetchGuardianWarning, type GuardianWarning } from './wallet/guardian-warning.js';
 export { fetchGuardians, joinedGuardians, type FederationGuardians, type GuardianContact } from './wallet/guardians.js';
 export { protectWallet } from './wallet/protect-wallet.js';

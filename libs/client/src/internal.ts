@@ -49,6 +49,7 @@ export * from './core/refresh-federation.js';
 export * from './core/rejections.js';
 export * from './core/passing-codes.js';
 export * from './core/shared-reason.js';
+export * from './core/spare-time.js';
 export * from './core/state/claim-state.js';
 export * from './core/state/device-state.js';
 export * from './core/state/enrolment-state.js';

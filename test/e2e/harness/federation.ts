@@ -36,7 +36,13 @@ interface InviteChoices {
 }
 
 /** How patient test devices are: nodes are on this machine, and dead ones are dead. */
-const CLIENT_TIMEOUTS: Partial<RetryPolicy> = { timeoutMs: 10_000, retries: 1, backoffMs: 100, hedgeAfterMs: 700 };
+const CLIENT_TIMEOUTS: Partial<RetryPolicy> = {
+  timeoutMs: 10_000,
+  retries: 1,
+  backoffMs: 100,
+  hedgeAfterMs: 700,
+  spareMs: 8000,
+};
 
 /** Running guardians, after the ceremony. */
 export class RunningFederation {

@@ -30,7 +30,7 @@ async function codesToMove(old: client.ClientContext, shown = old): Promise<numb
   const text = await client.exportMove(shown, passphrase);
   const fresh = { ...old, store: client.memoryStore() };
   await client.importMove(fresh, text, { passphrase });
-  expect(await fresh.store.load()).toBe(await old.store.load());
+  expect(await client.exportPlainState(fresh)).toBe(await client.exportPlainState(old));
   expect((await client.checkUp(fresh)).isHeard).toBe(true);
   return Math.ceil(text.length / CHARACTERS_PER_CODE);
 }

@@ -7,7 +7,7 @@ export const CALLS: Readonly<Record<string, readonly string[]>> = {
   heirs: ['join', 'nameExecutors', 'generateSecretPhrase'],
   guardians: ['fetchGuardians', 'joinedGuardians'],
   protect: ['protectWallet', 'fetchGuardianWarning', 'canEnrolWithoutSpare'],
-  check: ['checkWallets'],
+  check: ['checkWallets', 'checkWalletsFully'],
   respond: [
     'checkIn',
     'veto',

@@ -5,6 +5,7 @@ import {
   pendingActsOf,
   readState,
   unfinishedChangesIn,
+  waitingForAll,
 } from '@wardkeep/client/internal';
 import type { Command } from 'commander';
 import * as z from 'zod';
@@ -22,10 +23,11 @@ import { fetchUnrestored, unrestoredLines } from './unrestored.js';
 export function defineCheckUpCommand(command: Command, session: Session): void {
   defineAction(command, session, {
     help: 'It first finishes any enrolment or renewal of the last four weeks that waited for an unreachable guardian. It fails if guardians have lost a backup or its last change, or if too few prove that they hold it.',
-    options: { ...STATE_OPTION },
-    schema: z.strictObject({ state: stateField }),
+    options: { '--wait': 'wait up to 45 seconds for guardians who are slower than the others', ...STATE_OPTION },
+    schema: z.strictObject({ wait: z.boolean().optional(), state: stateField }),
     async run(call) {
-      const { enrolments, found, unrestored, state } = await withDevice(call, call.options.state, async (context) => {
+      const { enrolments, found, unrestored, state } = await withDevice(call, call.options.state, async (device) => {
+        const context = call.options.wait === true ? waitingForAll(device) : device;
         const attempts = await finishEnrolments(context);
         // The check-up is about to fail for lack of a backup, and would not say why there is none.
         if ((await readState(context)).backups.length === 0)

@@ -1,4 +1,4 @@
-import { type CheckUpResult, type Exposure, isInOtherEpoch, type PendingAct } from '@wardkeep/client/internal';
+import { type CheckUpResult, type Exposure, isInOtherEpoch, isSlow, type PendingAct } from '@wardkeep/client/internal';
 import { isClosedStatus, verificationWords } from '@wardkeep/protocol/internal';
 import { CliError } from '../command/cli-error.js';
 import { formatTime } from '../terminal/time.js';
@@ -64,6 +64,7 @@ export function checkUpLines(
       ? [calm(noClaimsLine(backups))]
       : []),
     ...(claimsKnown ? [] : ['UNKNOWN whether there are claims.']),
+    ...slowLines(guardians),
     ...[...new Set(claims.map(({ claimId }) => claimId))].flatMap((id) =>
       claimLines(
         claims.filter(({ claimId }) => claimId === id),
@@ -77,6 +78,15 @@ export function checkUpLines(
     ...(moved === null ? [] : moveLines(moved)),
     ...(moved !== null && needsNothing ? ['The current guardians hold your backup; you need not do anything.'] : []),
     ...lines.map((line) => (typeof line === 'string' ? line : line.calm)),
+  ];
+}
+
+function slowLines(guardians: CheckUpView['guardians']): string[] {
+  const slow = [...new Set(guardians.filter(isSlow).map(({ index }) => index))];
+  if (slow.length === 0) return [];
+  return [
+    `No answer yet from guardian ${slow.join(', ')}. A claim that the others do not know has not begun its waiting period.`,
+    '  To wait for every answer: wardkeep check-up --wait',
   ];
 }
 

@@ -25,9 +25,7 @@ export function chooseClaim(
   if (named !== undefined && named.length < MIN_ID_PREFIX)
     throw new CliError('USAGE', `a claim id prefix needs at least ${String(MIN_ID_PREFIX)} characters`);
   const matching = claims.filter(
-    (claim) =>
-      (backup === undefined || claim.backupId === backup) &&
-      (named === undefined || matchesWords(claim.words, named) || claim.claimId.startsWith(named)),
+    (claim) => (backup === undefined || claim.backupId === backup) && isNamed(claim, named),
   );
   const running = matching.filter(({ claimId }) =>
     matching.some((each) => each.claimId === claimId && !isClosedStatus(each.status)),
@@ -52,6 +50,13 @@ export function chooseClaim(
     );
   return { claimId: one.claimId, backupIds: [one.backupId, ...others.map(({ backupId }) => backupId)] };
 }
+
+const isNamed = ({ claimId, words }: Pick<OwnerClaimView, 'claimId' | 'words'>, named: string | undefined): boolean =>
+  named === undefined || matchesWords(words, named) || claimId.startsWith(named);
+
+/** Whether guardians list the claim that she names, or any running one if she names none. */
+export const listsClaim = (claims: Parameters<typeof chooseClaim>[0], named: string | undefined): boolean =>
+  claims.some((claim) => isNamed(claim, named) && (named !== undefined || !isClosedStatus(claim.status)));
 
 /**
  * Submits a veto for each backup, because a device can hold unrelated keys. One that fails does not leave the others open.

@@ -1,10 +1,12 @@
 import {
   checkUp,
+  checkUpFully,
   FederationSplitError,
   findWarnedClaim,
   haveOtherKeys,
   isInOtherEpoch,
   isPendingError,
+  isSlow,
   pendingActsOf,
   readState,
   refreshFederation,
@@ -19,7 +21,7 @@ import { defineAction, type Session } from '../command/define-command.js';
 import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';
 import { findUnknownClaimsError, checkUpView } from './check-up.view.js';
 import { chooseOwnBackup } from './choose-backup.js';
-import { chooseClaim, MIN_ID_PREFIX, vetoEach, vetoLines } from './veto-claim.js';
+import { chooseClaim, listsClaim, MIN_ID_PREFIX, vetoEach, vetoLines } from './veto-claim.js';
 
 const UNCONFIRMED_VETO =
   'NOT CONFIRMED: too few guardians have confirmed your veto, so the claim may go on. Run wardkeep veto again until it succeeds, and call your guardians, who can pause or reject the claim.';
@@ -56,11 +58,15 @@ export function defineVetoCommand(command: Command, session: Session): void {
         const unconfirmed = pendingActsOf(await readState(context)).flatMap(({ type, claimId }) =>
           type === 'veto' ? (claimId ?? []) : [],
         );
-        const found = await checkUp(context).catch((error: unknown) => {
+        const quick = await checkUp(context).catch((error: unknown) => {
           if (warned === null || !(error instanceof FederationSplitError)) throw error;
           return warned;
         });
-        if (typeof found === 'string') return vetoUnseen(found);
+        if (typeof quick === 'string') return vetoUnseen(quick);
+        // A slow guardian may be the only one who knows the claim that she means.
+        const isKnown =
+          warned !== null || unconfirmed.length > 0 || listsClaim(checkUpView(quick).claims, call.args[0]);
+        const found = !isKnown && quick.outcomes.some(isSlow) ? await checkUpFully(context) : quick;
         if (warned !== null && found.claims.every((claim) => claim.claimId !== warned)) return vetoUnseen(warned);
         const unknownClaims = findUnknownClaimsError(found);
         if (found.claims.length === 0 && unknownClaims !== null) {

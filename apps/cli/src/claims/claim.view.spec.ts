@@ -271,7 +271,8 @@ describe('when an approved claim can open nothing', () => {
   });
 
   it.each([
-    [['ok', 'ok', 'skipped'], undefined],
+    [['ok', 'ok', 'ok'], undefined],
+    [['ok', 'ok', 'skipped'], 'No status from guardian 3.'],
     [['ok', 'ok', 'unreachable'], 'No status from guardian 3.'],
     [['ok', 'refused', 'unreachable'], expect.stringMatching(/guardian 2, 3\. .*may be incomplete/)],
   ])('reports outages among %j', (outcomes, expected) => {

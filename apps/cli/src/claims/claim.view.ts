@@ -86,7 +86,7 @@ function waitLines({ hasPause, delayEndsAt, backups, awaitedGuardians }: ClaimSt
 
 /** Without a quorum, the report may lack backups that exist. */
 function outageLines({ guardians, approvalsNeeded }: ClaimStatusReport): string[] {
-  const absent = guardians.filter(({ outcome }) => outcome === 'unreachable' || outcome === 'refused');
+  const absent = guardians.filter(({ outcome }) => ['unreachable', 'refused', 'skipped'].includes(outcome));
   if (absent.length === 0) return [];
   const named = absent.map(
     ({ index, code }) => `${String(index)}${isBusyCode(code) ? ` (busy: ${String(code)})` : ''}`,

@@ -1,4 +1,4 @@
-import { clientContext, type ClientContext } from '@wardkeep/client/internal';
+import { asOneOperation, clientContext, type ClientContext } from '@wardkeep/client/internal';
 import { fileStore } from '@wardkeep/client/node';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
@@ -40,7 +40,7 @@ export async function withDevice<T>(
   if (!isNested) locked.set(signal, { folder, store });
   const progress = progressOn(terminal);
   try {
-    return await work(clientContext({ store, signal, onProgress: progress.listener }));
+    return await work(asOneOperation(clientContext({ store, signal, onProgress: progress.listener })));
   } finally {
     progress.end();
     if (!isNested) {

@@ -11,6 +11,7 @@ const ICONS: Readonly<Record<HoldingStatus, IconName>> = Object.freeze({
   damaged: 'warning',
   'stale-epoch': 'info',
   busy: 'clock',
+  slow: 'clock',
   unreachable: 'clock',
   refused: 'info',
 });

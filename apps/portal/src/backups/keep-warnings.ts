@@ -19,8 +19,9 @@ export function keepWarnings(shown: CheckUpResult | undefined, latest: CheckUpRe
       silent.some((index) => reports.has(index)) &&
       !latest.claims.some((each) => each.claimId === claimId && each.backupId === backupId),
   );
+  const mayLackDeaths = !latest.isHeard || latest.outcomes.some(({ outcome }) => outcome === 'skipped');
   const deaths = shown.deaths.filter(
-    ({ backupId }) => !latest.isHeard && !latest.deaths.some((each) => each.backupId === backupId),
+    ({ backupId }) => mayLackDeaths && !latest.deaths.some((each) => each.backupId === backupId),
   );
   return {
     ...(shown.otherBackups !== undefined && { otherBackups: shown.otherBackups }),

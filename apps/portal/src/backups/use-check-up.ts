@@ -12,7 +12,7 @@ import { useLocation } from 'react-router';
 import { portalClient } from '../device/client.js';
 import { renewPushAfterCheckUp } from '../offline-copy/push-query.js';
 import { checkUpPause, FRESH_MS } from './check-up-pause.js';
-import { keepWarnings } from './keep-warnings.js';
+import { checkUpInStages } from './late-answers.js';
 import type { Checked } from './notices/findings.js';
 
 interface CheckUp {
@@ -34,10 +34,11 @@ const checkUpQuery = (queries: QueryClient, federationId: FederationView['federa
   queryOptions({
     queryKey: ['check-up', federationId, page],
     // Not aborted when the page is left, or push would not be renewed after a change of guardians.
-    queryFn: async ({ queryKey }) => {
-      const found = await askGuardians(queries, federationId);
-      return keepWarnings(queries.getQueryData<CheckUpResult>(queryKey), found);
-    },
+    queryFn: ({ queryKey }) =>
+      checkUpInStages(queries, queryKey, {
+        quickly: () => askGuardians(queries, federationId),
+        fully: (signal) => portalClient().checkUpFully(federationId, { signal }),
+      }),
     gcTime: 0,
     staleTime: FRESH_MS,
     refetchInterval: checkUpPause,

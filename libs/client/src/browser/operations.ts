@@ -61,6 +61,8 @@ export const OPERATIONS = {
   previewPolicyChange: shared(1),
   changePolicyChecked: shared(1),
   checkUp: shared(1),
+  /** As `checkUp`, but waits for slow guardians too. */
+  checkUpFully: shared(1),
   /** Ends the federation's `moved`, once the owner has seen it. */
   forgetMove: shared(1),
   /** Notes which home her kit or her letters now name. */
@@ -127,6 +129,8 @@ export const OPERATIONS = {
   protectWallet: exclusive(1),
   restoreWallet: exclusive(1),
   checkWallets: shared(1),
+  /** As `checkWallets`, but waits for slow guardians too. */
+  checkWalletsFully: shared(1),
   exportState: shared(1),
   /** Exports one federation's part of the state, for an app at another address. */
   exportFederation: shared(1),

@@ -14,8 +14,10 @@ import {
   reconnect as reconnectFederation,
 } from '../federation/join.js';
 import type { EnrolRequest } from '../owner/enrol.js';
+import { finishEnrolments as finishWaiting } from '../owner/finish-enrolments.js';
 import type * as LaterFunctions from './later-functions.js';
 import { refreshFederation as refreshMembership } from '../core/refresh-federation.js';
+import { waitingForAll } from '../core/spare-time.js';
 import { federationView, membershipView, type FoundFederationView } from '../device/federation-view.js';
 import type { BrowserStore } from './store/browser-store.js';
 import { deviceOverview } from '../device/views.js';
@@ -28,13 +30,12 @@ export { listUnreachableGuardians } from '../federation/list-unreachable-guardia
 export { changePolicy } from '../owner/change-policy.js';
 export { checkInForOwner } from '../owner/check-in-for-owner.js';
 export { checkIn } from '../owner/check-in.js';
-export { checkUp } from '../check-up/check-up.js';
+export { checkUp, checkUpFully } from '../check-up/check-up.js';
 export { findAppHome } from '../device/find-app-home.js';
 export { forgetMove } from '../check-up/unseen-move.js';
 export { recordKit, recordPrinting } from '../device/printed-papers.js';
 export { confirmMail } from '../owner/confirm-mail.js';
 export { fetchPolicy } from '../owner/fetch-policy.js';
-export { finishEnrolments } from '../owner/finish-enrolments.js';
 export { listUnfinishedChanges } from '../owner/life-events/unfinished-changes.js';
 export { readPolicy } from '../owner/read-policy.js';
 export { resumeEnrolment } from '../owner/resume-enrolment.js';
@@ -169,6 +170,12 @@ export async function recover(context: WorkerContext, input: RecoverInput): Prom
 
 export const checkWallets = async (context: WorkerContext, wallets: readonly FedimintWallet[]) =>
   later('checkWalletsWith')(context, wallets, context.withLock);
+
+/** A page does not wait for this, so it can wait for a slow guardian. */
+export const finishEnrolments = (context: WorkerContext) => finishWaiting(waitingForAll(context));
+
+export const checkWalletsFully = (context: WorkerContext, wallets: readonly FedimintWallet[]) =>
+  checkWallets(waitingForAll(context), wallets);
 
 export async function importState(context: WorkerContext, text: string, options?: ImportOptions) {
   await later('importState')(context, text, options);

@@ -18,7 +18,7 @@ import {
 } from '@wardkeep/protocol/internal';
 import { isBusyCode, UnreachableError, type StoredBackup, type JoinedFederation, type Outcome } from '../core/index.js';
 import { closedVersionsOf, olderVersionOf } from './closed-versions.js';
-import { mailSendersOf, takeOverOf } from './findings.js';
+import { knownMail, mailSendersOf, takeOverOf } from './findings.js';
 import { hasForgottenChange, isRecoveryForgotten } from './forgotten-change.js';
 import { isDoubted } from '../owner/doubted.js';
 import { recoveryFindingsOf } from '../owner/health/open-choice.js';
@@ -105,8 +105,9 @@ export function assessBackups(
       ...(isBehind && { hasForgottenChange: isBehind }),
       ...(isKept && !isDoubted(stored) && recoveryFindingsOf(backupId, [...responses.values()], size)),
     };
-    const mail = mailSendersOf(stored, responses);
-    const health = { ...version, guardians, healthy: healthy.length, isUnderHeld, isRecoverable, takenOver, mail };
+    const mail = knownMail(mailSendersOf(stored, responses), outcomes);
+    const held = { guardians, healthy: healthy.length, isUnderHeld, isRecoverable };
+    const health = { ...version, ...held, takenOver, ...(mail && { mail }) };
     return { health, stored, federation, manifest, before, part, learned };
   });
   return Promise.all(assessed);
@@ -162,6 +163,7 @@ function holdingStatusOf(
   part: VerifiedEpochPart | null,
 ): HoldingStatus {
   if (outcome.kind === 'moved') return outcome.error.cause instanceof UnreachableError ? 'unreachable' : 'stale-epoch';
+  if (outcome.kind === 'skipped') return 'slow';
   if (outcome.kind === 'invalid') return 'damaged';
   if (outcome.kind === 'unreachable' && isBusyCode(outcome.error.problemCode)) return 'busy';
   if (outcome.kind !== 'ok') return outcome.kind === 'refused' ? 'refused' : 'unreachable';

@@ -42,12 +42,14 @@ import { findAttendedRestores, deathReports, otherBackupsIn, otherReleasesIn, ve
 import { hasUnconfirmedRelease, saveExposures } from './exposures.js';
 import { learnHome } from './learn-home.js';
 import { saveMove } from './unseen-move.js';
+import { waitingForAll } from '../core/spare-time.js';
 import { haveOtherKeys } from '../core/other-keys.js';
 import { repeatForgottenVetoes } from './forgotten-vetoes.js';
 import { resendPendingVetoes } from '../owner/veto.js';
 import { saveLastCheckUp } from '../owner/health/remembered.js';
 import { requestHealthOf } from '../owner/health/request.js';
 import type { CheckUpResult, EpochTransition, ReportedClaim } from '../owner/health/result.js';
+import { ItemReports } from '../owner/health/same-items.js';
 import { isSameBackup } from '../owner/same-backup.js';
 import { getOwnerKey } from '../owner/owner-key.js';
 import { changeBackup } from '../owner/owner-statement.js';
@@ -59,6 +61,9 @@ import { mayBeOutranked, reaffirmPolicy } from '../owner/reaffirm-policy.js';
  * It also signs the standing policy again where `dropEnrolment` or `recover` could not, and completes a take-over
  * whose responses were lost, or of a will whose wait is over. It resends vetoes that guardians may lack, confirms the
  * pending acts that they hold, and stores the releases that `answerRelease` answers.
+ *
+ * Once q guardians agree, it waits only briefly for the others, and reports them as `slow`. No claim that only they know can
+ * have begun its waiting period. To hear them too, show this result and then call {@link checkUpFully}.
  *
  * @example
  * ```ts
@@ -80,12 +85,15 @@ export async function checkUp(context: ClientContext, federationId?: FederationI
     context,
     known,
     (federation) => withProgress(context, 'check-up', () => queryAllGuardians(context, federation)),
-    (perKey) => perKey.some(({ outcomes }) => hasEpochMismatch(outcomes)),
+    // The former address of a guardian who has moved or left may hang.
+    (perKey) =>
+      perKey.some(({ outcomes }) => hasEpochMismatch(outcomes) || outcomes.some(({ kind }) => kind === 'skipped')),
   );
   const perOwnerKey = await confirmActs(context, asked);
   const healths = (
     await Promise.all(perOwnerKey.map((each) => assessBackups(each, federationTime(context, known))))
   ).flat();
+  if (healths.some(dependsOnSlow)) return checkUpFully(context, known.federationId);
   const moved = findEpochTransition(healths);
   if (moved !== null) await saveMove(context, known.federationId, moved);
   await saveLearned(context, healths);
@@ -137,6 +145,29 @@ export async function checkUp(context: ClientContext, federationId?: FederationI
   };
 }
 
+/**
+ * As {@link checkUp}, but waits for every guardian until he responds or times out, which takes up to 45 seconds.
+ *
+ * @example
+ * ```ts
+ * const quick = await checkUp(context);
+ * const hasSlow = quick.outcomes.some(({ outcome }) => outcome === 'skipped');
+ * const { claims } = hasSlow ? await checkUpFully(context) : quick;
+ * ```
+ * @param federationId - optional if the device has joined only one
+ * @throws InputError NOT_JOINED, NOT_ENROLLED
+ */
+export function checkUpFully(context: ClientContext, federationId?: FederationId): Promise<CheckUpResult> {
+  return checkUp(waitingForAll(context), federationId);
+}
+
+/** Whether a backup lacks the proofs of q guardians only because one was slow, and another's proof has failed. */
+function dependsOnSlow({ health, federation }: CheckedBackup): boolean {
+  const slow = [...health.guardians.values()].filter((holding) => holding === 'slow').length;
+  const lacking = federation.config.size.approvalThreshold - health.healthy;
+  return lacking > 0 && lacking <= slow;
+}
+
 function unheardReasonOf(perOwnerKey: readonly OwnerKeyResponses[]): Pick<CheckUpResult, 'unheardReason'> {
   const [unheardReason] = perOwnerKey.flatMap(({ federation, outcomes }) => {
     const lacking = federation.config.size.rejectionsToClose - responsesIn(outcomes).size;
@@ -163,11 +194,16 @@ async function queryAllGuardians(
       const owner = getOwnerKey(state, { federationId: federation.federationId, ownerKey: text });
       const own = storedBackups.filter(({ ownerKey }) => ownerKey === text);
       const ids = own.map(({ backupId }) => backupId);
+      const items = new ItemReports(federation.config.size);
       const { outcomes } = await collect(
         context,
         federation.guardians,
-        (guardian, options) => queryGuardian(ids, context, federation, owner, guardian, options),
-        { step: 'check-up' },
+        async (guardian, options) => {
+          const report = await queryGuardian(ids, context, federation, owner, guardian, options);
+          items.add(guardian.index, report);
+          return report;
+        },
+        items.waiting,
       );
       await saveLastCheckUp(
         context,

@@ -81,6 +81,10 @@ export function mailSendersOf(
   return { senders: guardiansReporting(true), nonSenders: guardiansReporting(false) };
 }
 
+/** Undefined if a slow guardian may be the only one who can warn her. */
+export const knownMail = (mail: BackupHealth['mail'], outcomes: readonly Outcome<unknown>[]): BackupHealth['mail'] =>
+  mail?.senders.length === 0 && outcomes.some(({ kind }) => kind === 'skipped') ? undefined : mail;
+
 /** Given the paths of the owner's backups. Null if there was no attended restore since the last reshare. */
 export function findAttendedRestores(
   { attended, size }: { readonly attended: readonly number[]; readonly size: FederationSize },

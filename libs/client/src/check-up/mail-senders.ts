@@ -1,7 +1,7 @@
 /** Finds out whether any guardian can warn an owner by mail. */
 import type { BackupId, FederationId } from '@wardkeep/protocol/internal';
 import type { ClientContext } from '../core/index.js';
-import { mailSendersOf } from './findings.js';
+import { knownMail, mailSendersOf } from './findings.js';
 import { collectHealth } from '../owner/health/request.js';
 import type { BackupHealth } from '../owner/health/result.js';
 import { openOwnBackup } from '../owner/owner-statement.js';
@@ -16,6 +16,6 @@ export async function fetchMailSenders(
   federationId?: FederationId,
 ): Promise<BackupHealth['mail']> {
   const { federation, owner, stored } = await openOwnBackup(context, backupId, federationId);
-  const { ok } = await collectHealth(context, federation, owner, { retries: 0, timeoutMs: TIMEOUT_MS });
-  return mailSendersOf(stored, new Map(ok.map(({ index, value }) => [index, value.response])));
+  const { ok, outcomes } = await collectHealth(context, federation, owner, { retries: 0, timeoutMs: TIMEOUT_MS });
+  return knownMail(mailSendersOf(stored, new Map(ok.map(({ index, value }) => [index, value.response]))), outcomes);
 }

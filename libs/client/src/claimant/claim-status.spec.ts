@@ -57,7 +57,7 @@ describe.each(EPOCHS)('when a claimant queries the claim status in %s', (_name, 
       sleep: (ms: number, signal?: AbortSignal) => device.clock.sleep(ms / 100, signal),
     };
     const { guardians } = await claimStatus({ ...device, clock, patience: { ...device.patience, timeoutMs: 1e9 } });
-    expect(guardians.find(({ index }) => index === at(1))).toMatchObject({ outcome: 'unreachable' });
+    expect(guardians.find(({ index }) => index === at(1))).toMatchObject({ outcome: 'skipped' });
   });
 
   it('accepts the vote and admission of a guardian that has since been restored', async () => {

@@ -70,9 +70,6 @@ export interface ClaimOpened {
   readonly culprits: ReturnType<typeof culpritsOf>;
 }
 
-/** Milliseconds to wait for slower guardians once a quorum has the claim. They also get it by replication. */
-const GRACE_MS = 1000;
-
 /**
  * Opens a claim on the backups of an identity. The session keys are stored before the claim is sent, and only this
  * device can continue it. A call that repeats a running one shares its result.
@@ -194,7 +191,7 @@ function sendClaim(
       collect(context, federation.guardians, (guardian, options) => guardian.openClaim(request, options), {
         step: 'open-claim',
         need: size.approvalThreshold,
-        graceMs: GRACE_MS,
+        hearsOthers: true,
       }),
     );
     if (ok.length === 0) {

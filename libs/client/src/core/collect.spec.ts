@@ -48,13 +48,13 @@ describe('when responses are collected from guardians', () => {
     expect(stopped).toEqual(expect.arrayContaining([4, 5]));
   });
 
-  it('waits graceMs longer for the others', async () => {
+  it('waits graceMs at most for a response that could be enough', async () => {
     const { clock, run } = setUp();
     const call: GuardianCall<number> = async (api, { signal }) => {
       await clock.sleep(api.index * 100, signal);
       return api.index;
     };
-    expect((await run(5, call, { need: 2, graceMs: 250 })).ok).toHaveLength(4);
+    expect((await run(5, call, { need: 2, isEnough: () => false, graceMs: 250 })).ok).toHaveLength(4);
   });
 
   it('counts a guardian once, even if it is listed twice', async () => {

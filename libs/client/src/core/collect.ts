@@ -1,11 +1,13 @@
 /** Sends one request to several guardians concurrently. */
 import { pause } from '@wardkeep/crypto/internal';
 import { type ClientContext, type RetryPolicy, reportProgress } from './context.js';
+import { isLost, mayHaveNewAddress, withEpochChange } from './failures.js';
 import type { GuardianApi, RequestOptions } from './guardian-api.js';
-import { MovedError, UnreachableError } from './guardian-errors.js';
+import { UnreachableError } from './guardian-errors.js';
 import { outcomeOfError, type OkOutcome, type Outcome } from './outcome.js';
 import type { ProgressStep } from './progress.js';
 import { isBusyCode, isCrowdedCode } from './passing-codes.js';
+import { RoundWait } from './spare-time.js';
 import { transferTimeMs } from './stall-timer.js';
 import type { Transfer } from './transfer.js';
 
@@ -25,7 +27,9 @@ export interface CollectOptions<T> extends Partial<RetryPolicy> {
   readonly isEnough?: (ok: readonly OkOutcome<T>[]) => boolean;
   /** Number of guardians to ask at first; others are added when one is slow or fails. Defaults to all. */
   readonly firstWave?: number;
-  /** Milliseconds to keep waiting for the others once there are enough responses. */
+  /** Once there are enough responses, waits for the others as long as the operation can spare. */
+  readonly hearsOthers?: boolean | ((ok: readonly OkOutcome<T>[]) => boolean);
+  /** With both `need` and `isEnough`: milliseconds after `need` responses at which the round ends, enough or not. */
   readonly graceMs?: number;
   /** Set if the requests or responses carry a large payload. */
   readonly transfer?: Transfer | undefined;
@@ -66,8 +70,9 @@ class FanOut<T> {
   readonly #guardians: readonly GuardianApi[];
   readonly #unasked: GuardianApi[];
   readonly #outcomes = new Map<number, Outcome<T>>();
-  /** Unusable responses of guardians whose new address is being looked up. Reported if the fan-out ends first. */
-  readonly #invalid = new Map<number, Outcome<T>>();
+  /** The last failures of guardians that are being tried again. Reported if the fan-out ends first. */
+  readonly #failures = new Map<number, Outcome<T>>();
+  readonly #wait: RoundWait;
   readonly #stop = new AbortController();
   readonly #signal: AbortSignal;
   #finish: () => void = () => undefined;
@@ -84,7 +89,8 @@ class FanOut<T> {
     this.#options = options;
     this.#retryPolicy = { ...context.patience, ...options };
     this.#guardians = [...new Map(guardians.map((guardian) => [guardian.index, guardian])).values()];
-    this.#unasked = [...this.#guardians];
+    this.#wait = new RoundWait(context);
+    this.#unasked = this.#wait.slowLast(this.#guardians);
     this.#signal =
       context.signal === undefined ? this.#stop.signal : AbortSignal.any([this.#stop.signal, context.signal]);
   }
@@ -95,6 +101,7 @@ class FanOut<T> {
     try {
       await new Promise<void>((resolve, reject) => {
         this.#finish = () => {
+          this.#wait.note([]);
           this.#stop.abort();
           resolve();
         };
@@ -111,7 +118,7 @@ class FanOut<T> {
     }
     for (const places of new Set(this.#guardians.map((guardian) => guardian.places))) await places?.save(this.#context);
     const outcomes = this.#guardians.map(
-      ({ index }) => this.#outcomes.get(index) ?? this.#invalid.get(index) ?? ({ index, kind: 'skipped' } as const),
+      ({ index }) => this.#outcomes.get(index) ?? this.#failures.get(index) ?? ({ index, kind: 'skipped' } as const),
     );
     return { outcomes, ok: okOf(outcomes), enough: this.#isEnough() };
   }
@@ -181,7 +188,7 @@ class FanOut<T> {
     } catch (error) {
       const outcome = outcomeOfError(guardian.index, error);
       if (outcome === null) throw error;
-      if (outcome.kind === 'invalid' || outcome.kind === 'moved') this.#invalid.set(guardian.index, outcome);
+      if (outcome.kind !== 'refused' && !this.#signal.aborted) this.#failures.set(guardian.index, outcome);
       return outcome;
     }
   }
@@ -237,13 +244,25 @@ class FanOut<T> {
     this.#options.onOutcome?.(outcome);
     if (outcome.kind !== 'ok') this.#askNext();
     if (this.#outcomes.size === this.#guardians.length) this.#finish();
-    else if (this.#isEnough()) this.#finishSoon();
+    else this.#considerEnding(outcome);
   }
 
-  #finishSoon(): void {
-    const graceMs = this.#options.graceMs ?? 0;
-    if (graceMs === 0) this.#finish();
-    else void this.#sleep(graceMs).then(() => this.#finish());
+  #considerEnding({ kind }: Outcome<T>): void {
+    const { hearsOthers = false, need, graceMs, firstWave } = this.#options;
+    const outcomes = [...this.#outcomes.values()];
+    const [ok, isEnough] = [okOf(outcomes), this.#isEnough()];
+    if (isEnough && !(typeof hearsOthers === 'boolean' ? hearsOthers : hearsOthers(ok))) return this.#finish();
+    if (graceMs !== undefined && kind === 'ok' && ok.length === need) this.#finishAfter(graceMs);
+    const couldEnd = isEnough || isLost(outcomes, this.#guardians);
+    if (couldEnd) while (this.#unasked.length > 0) this.#askNext();
+    const awaited = this.#guardians.filter((each) => !this.#outcomes.has(each.index) && !this.#unasked.includes(each));
+    if (couldEnd) this.#finishAfter(this.#wait.spareFor(awaited));
+    else if (firstWave !== undefined) this.#wait.note(awaited);
+  }
+
+  #finishAfter(ms: number): void {
+    if (ms <= 0) this.#finish();
+    else if (ms < Infinity) void this.#sleep(ms).then(() => this.#finish());
   }
 
   #isEnough(): boolean {
@@ -262,20 +281,3 @@ const MAX_BACKOFF_DOUBLINGS = 5;
 const CROWDED_PATIENCE = 4;
 /** Upper bound for an epoch transition, in milliseconds. By then the guardians have committed or aborted it. */
 const MAX_FREEZE_MS = 15 * 60_000;
-
-/** Rejections that suggest a different node now runs at the guardian's address. */
-const WRONG_NODE_CODES: ReadonlySet<string> = new Set(['WRONG_SUBJECT', 'WRONG_FEDERATION']);
-
-/** A departed guardian that is switched off cannot report the epoch change, so the chain that another one showed does it. */
-function withEpochChange<T>({ index, places }: GuardianApi, outcome: Outcome<T>): Outcome<T> {
-  if (places?.isOutdated !== true || !('error' in outcome) || !mayHaveNewAddress(outcome)) return outcome;
-  return { index, kind: 'moved', error: new MovedError(index, 'FEDERATION_MOVED', { cause: outcome.error }) };
-}
-
-/** True if nothing responds at the address, or something else may: another node, a stale proxy or other server. */
-function mayHaveNewAddress(outcome: Outcome<unknown>): boolean {
-  if (outcome.kind === 'unreachable') return outcome.error.problemCode === undefined;
-  if (outcome.kind === 'refused') return WRONG_NODE_CODES.has(outcome.error.code);
-  if (outcome.kind === 'moved') return outcome.error.reason === 'WRONG_SIGNER';
-  return outcome.kind === 'invalid';
-}

@@ -42,6 +42,11 @@ export interface RetryPolicy {
   readonly backoffMs: number;
   /** Milliseconds to wait for a slow guardian before also asking another. */
   readonly hedgeAfterMs: number;
+  /**
+   * Milliseconds that a whole operation waits for guardians whom it does not need, once enough others have responded. A
+   * guardian who takes longer has the outcome `skipped`. Defaults to 1500.
+   */
+  readonly spareMs?: number;
 }
 
 const DEFAULT_RETRY_POLICY: RetryPolicy = Object.freeze({

@@ -28,7 +28,7 @@ export async function findClockSkew(
     context,
     guardians,
     async (guardian, options) => context.clock.now() - (await guardian.federation(options)).node.time,
-    { step: 'check-up', retries: 0 },
+    { step: 'check-up', retries: 0, need: Math.floor(guardians.length / 2) + 1, hearsOthers: true },
   );
   const ahead = median(ok.map(({ value }) => value));
   return Math.abs(ahead) <= LIMITS.clockSkewSeconds * 1000 ? null : ahead;

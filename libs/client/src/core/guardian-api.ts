@@ -29,6 +29,8 @@ export interface RequestOptions {
 export interface GuardianLocator {
   /** True once a lookup has found a verified chain that is longer than the one the operation began with. */
   readonly isOutdated: boolean;
+  /** The thresholds of the config whose guardians it finds. */
+  readonly size: protocol.FederationSize;
   /** Creates API clients that follow address changes. */
   callsTo(indexes: readonly number[], transportTo: (index: number) => GuardianTransport): readonly GuardianApi[];
   /** Points a guardian's client at a newer address. Resolves to false if there is none. */

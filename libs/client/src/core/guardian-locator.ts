@@ -44,6 +44,10 @@ export class PeerLocator implements GuardianLocator {
     this.#rng = rng;
   }
 
+  get size(): Membership['size'] {
+    return this.#membership.size;
+  }
+
   get isOutdated(): boolean {
     return this.#isOutdated;
   }

@@ -19,7 +19,7 @@ export type Outcome<T> =
   | { readonly index: number; readonly kind: 'invalid'; readonly error: InvalidAnswerError }
   /** The guardian is in a different epoch. Counts as neither valid nor invalid. */
   | { readonly index: number; readonly kind: 'moved'; readonly error: MovedError }
-  /** The response was no longer needed. */
+  /** The response was no longer needed. The guardian was not asked, or is slower than the others; he may well be up. */
   | { readonly index: number; readonly kind: 'skipped' };
 
 export type OutcomeKind = Outcome<unknown>['kind'];

@@ -42,6 +42,9 @@ export interface GuardianOutcome {
 export const isOffline = ({ outcome, code }: GuardianOutcome): boolean =>
   outcome === 'unreachable' && !isBusyCode(code);
 
+/** Whether a guardian was asked in a round that hears all, and had not responded when enough others had. */
+export const isSlow = ({ outcome }: GuardianOutcome): boolean => outcome === 'skipped';
+
 /** Reduces outcomes to plain data for display. */
 export function summarizeOutcomes(outcomes: readonly Outcome<unknown>[]): readonly GuardianOutcome[] {
   return outcomes.map((outcome) => {

@@ -28,7 +28,7 @@ describe.each(EPOCHS)('when statements are submitted in %s', (_name, build) => {
     return {
       nodes,
       device,
-      go: (texts: readonly string[]) => submitStatements(device, opened, texts, { need, graceMs: 0 }),
+      go: (texts: readonly string[]) => submitStatements(device, opened, texts, { need }),
     };
   }
 

@@ -15,13 +15,9 @@ type SubmittedStatement = Exclude<SubmittedEntry, string> | { readonly text: str
 interface SubmitOptions {
   /** Number of guardians that must accept. A function, because the config may change during the call. */
   readonly need: (size: FederationSize) => number;
-  /** Milliseconds to keep waiting for the others once enough have accepted. */
-  readonly graceMs?: number;
   /** Called before the error is thrown, if the guardians' refusals prove that the statement takes no effect. */
   readonly onNotDone?: (() => void) | undefined;
 }
-
-const GRACE_MS = 1000;
 
 /**
  * Sends signed statements to every guardian. Guardians replicate statements, so one that is offline gets them later.
@@ -62,7 +58,7 @@ export async function submitStatements(
           retryAfter: last?.retryAfter,
         });
       },
-      { step: 'carry', need, graceMs: options.graceMs ?? GRACE_MS },
+      { step: 'carry', need, hearsOthers: true },
     );
     isNotDone = isProvenNotDone(collected.outcomes, config.size);
     if (!collected.enough) throw quorumError('carry', need, collected.outcomes);

@@ -26,9 +26,6 @@ import {
 } from '../core/index.js';
 import { combineEstate } from './combine-estate.js';
 
-/** Milliseconds to wait for the others once q guardians have responded. */
-const GRACE_MS = 8000;
-
 /**
  * Asks the guardians for the record of an estate: the death and its evidence, the votes on the claim, the items of which
  * they have confirmed this heir, and every release of those. It holds no secret.
@@ -79,7 +76,7 @@ async function queryEstate(context: ClientContext, heir: ClaimParticipant) {
       if (response.epoch > epoch) throw new MovedError(guardian.index, 'EPOCH_OVER');
       return openEstateRecord({ federationId, epoch, queryId: query.id }, keyPair, response.sealed);
     });
-  const waiting = { step: 'query-claim', need: size.approvalThreshold, graceMs: GRACE_MS } as const;
+  const waiting = { step: 'query-claim', need: size.approvalThreshold, hearsOthers: true } as const;
   const { outcomes, ok } = await collect(context, guardians, ask, waiting);
   const records = new Map(ok.map(({ index, value }) => [parseGuardianIndex(index), value]));
   if (!size.hasRecoverQuorum(records.keys())) throw quorumError('query-claim', size.recoverThreshold, outcomes);

@@ -19,6 +19,7 @@ import {
   type JoinedFederation,
   type Outcome,
 } from '../core/index.js';
+import { ItemReports } from '../owner/health/same-items.js';
 import type { DeviceOwnerKey } from '../owner/owner-key.js';
 
 /** An item's newest committed version, or its staged one if it has no other. */
@@ -48,14 +49,16 @@ export async function collectKeyReports(
   known: readonly BackupId[],
 ): Promise<KeyReports> {
   const ask = async (federation: JoinedFederation) => {
+    const items = new ItemReports(federation.config.size);
     const { ok, outcomes } = await collect(
       context,
       federation.guardians,
       async (guardian, options) => {
         const report = await queryGuardian(known, context, federation, owner, guardian, options, { withNames: true });
+        items.add(guardian.index, report);
         return { ...report, versions: await inSteps(() => versionsIn(report)) };
       },
-      { step: 'check-up' },
+      items.waiting,
     );
     return { federation, owner, outcomes, reports: new Map(ok.map(({ index, value }) => [index, value])) };
   };

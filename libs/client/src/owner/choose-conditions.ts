@@ -24,6 +24,7 @@ import {
 import { amendPolicy } from './change-policy.js';
 import { recoveredEntryOf } from './health/open-choice.js';
 import { requestHealth } from './health/request.js';
+import { ItemReports } from './health/same-items.js';
 import { fetchLatestVersion, withNewest } from './enrolment/latest-version.js';
 import { changeBackup, openOwnBackup } from './owner-statement.js';
 import { readPlan, type OwnPolicy } from './read-policy.js';
@@ -75,15 +76,19 @@ export async function fetchConditions(
   }
   const federation = await openFederation(context, known.federationId);
   const keys = await inSteps(() => generateKemKeyPair(context.rng));
+  const items = new ItemReports(federation.config.size);
   const { ok, outcomes } = await collect(
     context,
     federation.guardians,
     async (guardian, options) => {
       const policiesOf = { backupId, kem: buildKemOffer(keys, context.rng) };
-      const { response, isFresh } = await requestHealth(context, federation, owner, guardian, options, { policiesOf });
+      const { response, body, isFresh } = await requestHealth(context, federation, owner, guardian, options, {
+        policiesOf,
+      });
+      items.add(guardian.index, { health: body, response });
       return isFresh ? (recoveredEntryOf(response, backupId)?.policies ?? []) : [];
     },
-    { step: 'check-up' },
+    items.waiting,
   );
   const { recoverThreshold } = federation.config.size;
   const reports = ok.flatMap(({ index, value: policies }) => policies.map((value) => ({ index, value })));

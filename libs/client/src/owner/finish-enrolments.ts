@@ -2,8 +2,11 @@
 import { LIMITS, parseEnvelopeOf, type BackupId } from '@wardkeep/protocol/internal';
 import {
   ClientError,
+  collect,
   isPassingCode,
+  openFederation,
   readState,
+  TooFewGuardiansError,
   type ClientContext,
   type DeviceState,
   type StoredEnrolment,
@@ -39,9 +42,28 @@ export function finishesByItself(pending: StoredEnrolment, state: DeviceState, n
 }
 
 /**
+ * An unasked attempt comes before a check-up, and must not hold up the news of a claim until a guardian has timed out.
+ *
+ * @throws TooFewGuardiansError if a guardian whose receipt is missing is slower than the others
+ */
+export async function requirePrompt(context: ClientContext, pending: StoredEnrolment): Promise<void> {
+  const { backups } = await readState(context);
+  if (pending.commit !== null || backups.length === 0 || context.patience.spareMs === Infinity) return;
+  const { guardians, config } = await openFederation(context, pending.federationId);
+  const { ok, outcomes } = await collect(
+    { ...context, onProgress: undefined },
+    guardians,
+    (guardian, options) => guardian.federation(options),
+    { step: 'stage', need: config.size.approvalThreshold, hearsOthers: true, retries: 0 },
+  );
+  if (outcomes.some(({ index, kind }) => kind === 'skipped' && pending.receipts.every((each) => each.index !== index)))
+    throw new TooFewGuardiansError('stage', guardians.length, ok.length, outcomes);
+}
+
+/**
  * Resumes each enrolment or renewal of the last four weeks that failed because a guardian was unreachable or behind. It
  * needs all guardians, and leaves alone those that were cancelled or whose backup is deleted or taken over, on whichever device.
- * Call it when the app starts.
+ * Call it when the app starts. While the device has a backup to check up, it does not wait for a slow guardian, and reports `waiting`.
  *
  * @example
  * ```ts
@@ -57,6 +79,7 @@ export async function finishEnrolments(context: ClientContext): Promise<readonly
     const isDue = finishesByItself(pending, state, context.clock.now());
     const obstacle = findObstacle(state, pending);
     try {
+      if (isDue) await requirePrompt(context, pending);
       if (isDue) await resumeEnrolment(context, backupId, { isUnattended: true });
       attempts.push({
         backupId,

@@ -17,6 +17,7 @@ import {
   type ClientContext,
   type DeviceState,
   type JoinedFederation,
+  type OkOutcome,
   type OpenClaim,
   type StoredBackup,
   type StoredOwner,
@@ -113,15 +114,17 @@ async function requireUndisturbed(
   const isDisturbed = ({ claims, deaths }: CheckUpResponse): boolean =>
     claims.filter(isHers).some(isRunning) || deaths.filter(isHers).some(({ isAnswered }) => !isAnswered);
   const [owner, need] = [getOwnerKey(state, item), size.approvalThreshold];
+  const isPutOff = (ok: readonly OkOutcome<boolean>[]): boolean =>
+    size.hasClosingRejections(ok.flatMap(({ index, value }) => (value ? parseGuardianIndex(index) : [])));
   const { ok, outcomes } = await collect(
     context,
     federation.guardians,
     async (guardian, options) =>
       isDisturbed((await requestHealth(context, federation, owner, guardian, options, ONLY_CLAIMS)).response),
-    { step: 'check-up', isEnough: (ok) => ok.length >= need && ok.every(({ value }) => !value) },
+    { step: 'check-up', isEnough: (ok) => ok.length >= need && (ok.every(({ value }) => !value) || isPutOff(ok)) },
   );
   if (ok.length < need) throw quorumError('check-up', need, outcomes);
-  if (size.hasClosingRejections(ok.flatMap(({ index, value }) => (value ? parseGuardianIndex(index) : []))))
+  if (isPutOff(ok))
     throw new InputError('UPDATE_PUT_OFF', 'the backup was not updated, because of a claim or a death notice');
 }
 
@@ -145,20 +148,27 @@ async function findUnanswered(
     (kind === 'inheritance' || (intent.act === 'saving' && !isOwnClaim(state, claimId))) &&
     (!isRecent(claimsAsked, now) || claimsAsked.claimIds.includes(claimId));
   const need = size.approvalThreshold;
+  // Fewer guardians could invent claims to lock her out. So many could also just refuse what she signs.
+  const claimsIn = (ok: readonly OkOutcome<Listed[]>[]) =>
+    groupByAgreement(
+      ok.flatMap(({ index, value: listed }) => listed.map((value) => ({ index, value }))),
+      ({ claimId, backupId }) => `${claimId}/${backupId}`,
+    ).map(({ value, indexes }) => ({ value, isBelieved: size.hasClosingRejections(indexes.map(parseGuardianIndex)) }));
   const { ok, outcomes } = await collect(
     context,
     federation.guardians,
     async (guardian, options) =>
       liveIn((await requestHealth(context, federation, owner, guardian, options, ONLY_CLAIMS)).response),
-    // After one report of a claim, every guardian is heard.
-    { step: 'check-up', isEnough: (ok) => ok.length >= need && !ok.some(({ value }) => value.some(conflicts)) },
+    {
+      step: 'check-up',
+      // While too few report a claim, the remaining guardians decide.
+      isEnough: (ok) =>
+        ok.length >= need && claimsIn(ok).every(({ value, isBelieved }) => isBelieved || !conflicts(value)),
+      hearsOthers: (ok) => ok.some(({ value }) => value.some(conflicts)),
+    },
   );
   if (ok.length < need) throw quorumError('check-up', need, outcomes);
-  const reports = ok.flatMap(({ index, value: listed }) => listed.map((value) => ({ index, value })));
-  // Fewer guardians could invent claims to lock her out. So many could also just refuse what she signs.
-  const open = groupByAgreement(reports, ({ claimId, backupId }) => `${claimId}/${backupId}`)
-    .filter(({ indexes }) => size.hasClosingRejections(indexes.map(parseGuardianIndex)))
-    .map(({ value }) => value);
+  const open = claimsIn(ok).flatMap(({ value, isBelieved }) => (isBelieved ? value : []));
   const conflicting = open.filter(conflicts);
   const given = storedVetoesOf(state, item.federationId).map(({ body }) => body);
   const isVetoed = ({ claimId, backupId }: Listed): boolean =>

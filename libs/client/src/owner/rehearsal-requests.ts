@@ -15,9 +15,6 @@ import { collect, groupByAgreement, quorumError, type ClientContext, type Joined
 import type { DeviceOwnerKey } from './owner-key.js';
 import { ownerStatementFields } from './owner-statement.js';
 
-/** Time left to the other guardians once q have responded. */
-const GRACE_MS = 1000;
-
 export interface RehearsalTarget {
   readonly federation: JoinedFederation;
   readonly key: DeviceOwnerKey['key'];
@@ -58,7 +55,7 @@ export async function queryRehearsal(
         commitments: verifyEpochPart(epochPart, target.manifest, membership).paths.get('recovery')?.oprf ?? [],
       };
     },
-    { step: 'check-up', need, graceMs: GRACE_MS },
+    { step: 'check-up', need, hearsOthers: true },
   );
   const [agreed] = groupByAgreement(ok, ({ commitments }) => commitments.map((point) => encodeBase64url(point)).join());
   if (!enough || agreed === undefined || !config.size.hasRecoverQuorum(agreed.indexes.map(parseGuardianIndex)))
@@ -90,7 +87,7 @@ export async function evaluateRehearsal(
       const { ticket } = await guardian.ticketRehearsal({ request }, options);
       return verifyRehearsalTicket(ticket, membership, fields, guardian.index).text;
     },
-    { step: 'ticket', need: approvalThreshold, graceMs: GRACE_MS },
+    { step: 'ticket', need: approvalThreshold, hearsOthers: true },
   );
   if (!counted.enough) throw quorumError('ticket', approvalThreshold, counted.outcomes);
   const body = { request, alpha: encodeBase64url(alpha), tickets: counted.ok.map(({ value }) => value) };

@@ -14,6 +14,7 @@ import {
   type ClientContext,
   InputError,
   ClientError,
+  collect,
   type JoinedFederation,
   changeState,
   readState,
@@ -42,6 +43,18 @@ function makeCode(rng: Rng): string {
   return String(number % 1_000_000).padStart(6, '0');
 }
 
+/** Guardians are tried one by one, each with a long timeout, so one that hangs must come last. */
+async function promptFirst(context: ClientContext, federation: JoinedFederation, owner: DeviceOwnerKey) {
+  const { outcomes } = await collect(
+    { ...context, onProgress: undefined },
+    federation.guardians,
+    (guardian, options) => sendCheckUp(context, federation, owner, guardian, options),
+    { step: 'check-up', need: 1, hearsOthers: true, retries: 0 },
+  );
+  const slow = outcomes.filter(({ kind }) => kind === 'skipped').map(({ index }) => index);
+  return federation.guardians.toSorted((a, b) => Number(slow.includes(a.index)) - Number(slow.includes(b.index)));
+}
+
 async function requestMailCode(
   context: ClientContext,
   federation: JoinedFederation,
@@ -49,7 +62,8 @@ async function requestMailCode(
   mailCode: Body<'check-up-request'>['mailCode'],
 ): Promise<Omit<MailCodeSent, 'address'>> {
   const results = new Map<number, MailCodeResult | null>();
-  for (const guardian of federation.guardians) {
+  const guardians = await promptFirst(context, federation, owner);
+  for (const guardian of guardians) {
     context.signal?.throwIfAborted();
     const timeoutMs = TIMEOUT_PER_URL_MS * guardian.urls.length;
     const options = { signal: context.signal, timeoutMs };

@@ -124,6 +124,7 @@ const OWNER: readonly Row[] = [
   ['join', 'currency', (device) => client.join(device, inviteTo(founding)), []],
   ['refreshFederation', 'currency', (device) => client.refreshFederation(device), []],
   ['checkUp', 'checkUp', (device) => client.checkUp(device), []],
+  ['checkUpFully', 'checkUp', (device) => client.checkUpFully(device), []],
   ['checkIn', 'carry', (device, backupId) => client.checkIn(device, backupId), []],
   ['checkInForOwner', 'carry', (device, backupId) => client.checkInForOwner(device, [backupId]), []],
   ['veto', 'carry', (device, backupId) => client.veto(device, { claimId: OTHER_CLAIM, backupId }), []],
@@ -260,6 +261,7 @@ const EXEMPT: readonly OperationName[] = [
   'finishEnrolments',
   // These combine the other operations, and wallets.e2e.spec.ts takes them through a reshare.
   'checkWallets',
+  'checkWalletsFully',
   'protectWallet',
   'restoreWallet',
   // Combines `fetchConditions` and `changePolicy`.

@@ -32,7 +32,8 @@ export interface PushKeys {
  */
 export async function fetchPushKeys(context: ClientContext, federationId?: FederationId): Promise<PushKeys> {
   const { guardians, config } = await openFederation(context, federationId);
-  const { outcomes } = await collect(context, guardians, requestPushKey, { step: 'check-up', retries: 0 });
+  const waiting = { step: 'check-up', retries: 0, need: config.size.rejectionsToClose, hearsOthers: true } as const;
+  const { outcomes } = await collect(context, guardians, requestPushKey, waiting);
   return {
     wanted: config.size.rejectionsToClose,
     guardians: outcomes.map((outcome) => ({ index: outcome.index, key: outcome.kind === 'ok' ? outcome.value : null })),

@@ -132,7 +132,11 @@ async function omitReturned(context: ClientContext, state: MovedState, federatio
   const [federation, keys] = [await openFederation(context, federationId), await readState(context)];
   const { size } = federation.config;
   const omit = async (part: Part, find: (search: Search) => Promise<Returned>): Promise<void> => {
-    const { texts } = await find({ digests: textsOf(part).map(digestOf), need: size.approvalThreshold });
+    const { texts } = await find({
+      digests: textsOf(part).map(digestOf),
+      need: size.approvalThreshold,
+      isOptional: true,
+    });
     replaceTexts(part, (text) => (texts.has(digestOf(text)) ? OMITTED + digestOf(text) : text));
   };
   await Promise.all([

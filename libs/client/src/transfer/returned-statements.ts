@@ -20,6 +20,8 @@ export interface Search {
   readonly digests: readonly string[];
   /** Number of guardians that must return a statement. */
   readonly need: number;
+  /** Set if the caller can do without the statements, so that they are not worth a long wait. */
+  readonly isOptional?: boolean;
 }
 
 /** The result of a {@link Search}. */
@@ -66,7 +68,7 @@ export const findBackupStatements = (
 async function find(
   context: ClientContext,
   guardians: readonly GuardianApi[],
-  { digests, need }: Search,
+  { digests, need, isOptional = false }: Search,
   step: ProgressStep,
   call: GuardianCall<unknown>,
 ): Promise<Returned> {
@@ -76,11 +78,12 @@ async function find(
       const text = ok.flatMap(({ value }) => value.get(digest) ?? [])[need - 1];
       return text === undefined ? [] : [[digest, text] as const];
     });
+  const lacksAny = (ok: Parameters<typeof foundIn>[0]): boolean => foundIn(ok).length < digests.length;
   const { ok, outcomes } = await collect(
     context,
     digests.length === 0 ? [] : guardians,
     async (...request) => new Map(textsIn(await call(...request)).map((text) => [digestOf(text), text])),
-    { step, isEnough: (responses) => foundIn(responses).length === digests.length },
+    { step, isEnough: (found) => !lacksAny(found) || (isOptional && found.length >= need), hearsOthers: lacksAny },
   );
   return { texts: new Map(foundIn(ok)), outcomes };
 }

@@ -17,6 +17,7 @@ import { getOwnerKey } from '../owner/owner-key.js';
 import { readPlan } from '../owner/read-policy.js';
 import { unfinishedChangesIn } from '../owner/life-events/unfinished-changes.js';
 import { refreshFederation } from '../core/refresh-federation.js';
+import { waitingForAll } from '../core/spare-time.js';
 import { addSummaries } from './add-summaries.js';
 import { isMoot, sweepNotices } from './doubted-backups.js';
 import { isGone, withWallet } from './gone-notices.js';
@@ -31,7 +32,7 @@ import { hasNameLock, hasPhrase } from '../owner/version-locks.js';
 /**
  * Finishes pending work, runs a check-up, and returns what the user must be shown, most urgent first. Call it whenever
  * the app starts or returns to the foreground: a claim may wait only days, so a check-up is always due. Do not block the
- * app on it, because silent guardians take a while to time out.
+ * app on it, because it takes a while to time out if too few guardians respond.
  *
  * It also updates a backup that is locked by a name, at most once a week, and never during a claim or a death notice. That is
  * signed as unattended, and is no sign of life.
@@ -53,6 +54,26 @@ export function checkWallets(
   wallets: readonly FedimintWallet[],
 ): Promise<readonly WalletNotice[]> {
   return checkWalletsWith(context, wallets, (work) => inTurn(context.store, work));
+}
+
+/**
+ * As {@link checkWallets}, but waits for every guardian until he responds or times out, which takes up to 45 seconds for each
+ * request. Call it in the background after a notice `unhealthy` with `slow`, and show its notices instead.
+ *
+ * @example
+ * ```ts
+ * const wallets = [{ mnemonic, invites: [], app: 'Harbour', walletNumber: 0 }];
+ * let notices = await checkWallets(context, wallets);
+ * if (notices.some((each) => each.type === 'unhealthy' && each.slow)) notices = await checkWalletsFully(context, wallets);
+ * ```
+ * @param wallets - as for `checkWallets`
+ * @throws InputError STATE_MALFORMED, STATE_UNSUPPORTED
+ */
+export function checkWalletsFully(
+  context: ClientContext,
+  wallets: readonly FedimintWallet[],
+): Promise<readonly WalletNotice[]> {
+  return checkWallets(waitingForAll(context), wallets);
 }
 
 /** As {@link checkWallets}, with the lock that enrolments of this store take. */

@@ -46,7 +46,9 @@ export async function keepCurrent(
     const [known] = found.flatMap((each) =>
       'federationId' in each && each.federationId === federationId ? (REASONS[each.type] ?? []) : [],
     );
-    const reason = known ?? (await tryUpdate(context, wallet, exclusively));
+    // An update needs every guardian. `checkWalletsFully` waits for a slow one.
+    const hasSlow = found.some((each) => each.type === 'unhealthy' && each.backupId === backupId && each.slow);
+    const reason = known ?? (hasSlow ? 'unreachable' : await tryUpdate(context, wallet, exclusively));
     if (reason !== null) notices.push({ type: 'put-off', federationId, backupId, wallet: at, cause: reason });
   }
   return notices;

@@ -65,6 +65,8 @@ type BackupNotice =
       type: 'unhealthy';
       healthy: number;
       guardians: number;
+      /** How many of the others were only slow, and may well hold theirs. `checkWalletsFully` waits for them. */
+      slow?: number;
       isRecoverable: boolean;
       isLost?: true;
       /** With `isLost`: this earlier version opens instead, with the secrets, words and heirs of its time. */
@@ -220,8 +222,9 @@ function healthNotices(health: BackupHealth, { endsAt }: StoredBackup, isHeard: 
   if (health.hasConditionsToChoose) notices.push({ type: 'choose-conditions' });
   if (health.areHeirsBlocked) notices.push({ type: 'heirs-blocked' });
   if (health.hasNoSpare) notices.push({ type: 'no-spare' });
-  if (isLost ?? (isHeard && health.isUnderHeld))
-    notices.push({ type: 'unhealthy', healthy, guardians: guardians.size, isRecoverable, ...loss });
+  const slow = [...guardians.values()].filter((holding) => holding === 'slow').length;
+  const counts = { healthy, guardians: guardians.size, ...(slow > 0 && { slow }) };
+  if (isLost ?? (isHeard && health.isUnderHeld)) notices.push({ type: 'unhealthy', ...counts, isRecoverable, ...loss });
   if (isHeard && lacksMailSender(health.mail)) notices.push({ type: 'no-warning', reason: 'no-sender' });
   return notices;
 }

@@ -15,7 +15,7 @@ import {
 } from '../core/index.js';
 import { isDoubted } from '../owner/doubted.js';
 import { findObstacle, isUnattendedVersion } from '../owner/enrolment/stored-enrolment.js';
-import { finishesByItself, isRecent } from '../owner/finish-enrolments.js';
+import { finishesByItself, isRecent, requirePrompt } from '../owner/finish-enrolments.js';
 import { isSamePerson } from '../owner/life-events/same-person.js';
 import { resumeEnrolment } from '../owner/resume-enrolment.js';
 import { hasNameLock } from '../owner/version-locks.js';
@@ -46,7 +46,9 @@ export async function finishPending(context: ClientContext, exclusively: Exclusi
     const isDue = isSigned || finishesByItself(pending, state, now);
     const isPending = async () => (await readState(context)).enrolments.some((each) => each.manifest === manifest);
     const code = await exclusively(async () => {
-      if (isDue && (await isPending())) await resumeEnrolment(context, backupId, { isUnattended: true });
+      if (!isDue || !(await isPending())) return null;
+      await requirePrompt(context, pending);
+      await resumeEnrolment(context, backupId, { isUnattended: true });
       return null;
     }).catch(codeOf);
     const isWaiting = isPassingCode(code) || code === 'STATE_BUSY' || code === 'UPDATE_PUT_OFF';

@@ -46,7 +46,9 @@ function health(notice: Notice<'unhealthy'>, p: NoticePhrases): Wording {
   const confirmed = p.say('wallet.confirmed', { count: notice.healthy, all: notice.guardians });
   const advice = p.say('wallet.callIfItLasts');
   if (!notice.isRecoverable) return p.alert('atRisk', confirmed, advice);
-  return wording(p.say('start.alerts.atRisk.title'), confirmed, p.say('wallet.stillRecoverable'), advice);
+  const isOnlySlow = notice.healthy + (notice.slow ?? 0) === notice.guardians;
+  const title = isOnlySlow ? p.say('wallet.slow') : p.say('start.alerts.atRisk.title');
+  return wording(title, confirmed, p.say('wallet.stillRecoverable'), advice);
 }
 
 const WORDINGS: { readonly [Type in WalletNotice['type']]: (notice: Notice<Type>, p: NoticePhrases) => Wording } = {

@@ -23,7 +23,7 @@ import {
   groupByAgreement,
   collect,
   MovedError,
-  UnreachableError,
+  type OkOutcome,
   type ClientContext,
   type Outcome,
   median,
@@ -35,7 +35,7 @@ import { heirsIn, joinsIn, type HeirsBackupStatus, type JoinedHeir } from './hei
 import { withLaterPages } from './later-pages.js';
 import { readinessOf, type VersionStatus } from './readiness.js';
 
-/** Milliseconds to wait for the others once q guardians have responded. A destroyed node's address may hang for ever. */
+/** The most that a status waits for a guardian who could decide it, once q have responded. A destroyed node's address may hang. */
 const GRACE_MS = 8000;
 
 /** A backup that at least t guardians describe identically. */
@@ -111,21 +111,23 @@ export async function queryClaim(
       return inSteps(() => check(only === undefined ? response : limitedTo(only, response)));
     };
   const { guardians } = claim.federation;
-  const { outcomes: collected } = await collect(context, guardians, askFor(), {
+  const isDecided = (found: readonly OkOutcome<VerifiedClaimResponse>[]): boolean =>
+    found.length >= config.size.approvalThreshold && !isLeftToOthers(responsesByGuardian(found), config);
+  const isSettled = (found: readonly OkOutcome<VerifiedClaimResponse>[]): boolean =>
+    found.every(isWhole) && isEnough?.(responsesByGuardian(found)) === true;
+  const { outcomes: first } = await collect(context, guardians, askFor(), {
     step: 'query-claim',
+    isEnough: (found) => isSettled(found) || isDecided(found),
+    hearsOthers: (found) => !isSettled(found),
     ...(isEnough === undefined
       ? { need: config.size.approvalThreshold, graceMs: GRACE_MS }
-      : {
-          firstWave: config.size.approvalThreshold,
-          isEnough: (found) => found.every(isWhole) && isEnough(responsesByGuardian(found)),
-        }),
+      : { firstWave: config.size.approvalThreshold }),
   });
-  const first = isEnough === undefined ? collected.map(timedOutIfSkipped) : collected;
   const outcomes = await withLaterPages(first, config.size, async (pages) => {
     const asked = guardians.filter(({ index }) => pages.has(index));
     const need = Math.min(asked.length, config.size.approvalThreshold);
-    const later = await collect(context, asked, askFor(pages), { step: 'query-claim', need, graceMs: GRACE_MS });
-    return later.outcomes.map(timedOutIfSkipped);
+    const later = await collect(context, asked, askFor(pages), { step: 'query-claim', need, hearsOthers: true });
+    return later.outcomes;
   });
   const responses = responsesByGuardian(outcomes.filter((each) => each.kind === 'ok'));
   const reports = [...responses.values()];
@@ -153,12 +155,13 @@ function limitedTo(ids: readonly string[], response: ClaimQueryResponse): ClaimQ
 /** A first page does not show whether a guardian hides a backup on a later one. */
 const isWhole = ({ value }: { readonly value: VerifiedClaimResponse }): boolean => value.nextPage === undefined;
 
-/** Every guardian was asked, so one without an outcome has let the grace period pass. */
-function timedOutIfSkipped<T>(outcome: Outcome<T>): Outcome<T> {
-  const { index, kind } = outcome;
-  return kind === 'skipped'
-    ? { index, kind: 'unreachable', error: new UnreachableError(index, 'GUARDIAN_TIMEOUT') }
-    : outcome;
+/** Whether the guardians who have not responded could decide that a version exists, or that it opens. */
+function isLeftToOthers(responses: ReadonlyMap<GuardianIndex, VerifiedClaimResponse>, config: SealedConfig): boolean {
+  const listed = new Set([...responses.values()].flatMap(({ backups }) => backups.map(({ manifest }) => manifest.id)));
+  const decided = agreedBackups(responses, config).filter(
+    ({ status, policy }) => status !== 'unknown' && policy !== null,
+  );
+  return decided.length < listed.size;
 }
 
 function responsesByGuardian(ok: readonly { readonly index: number; readonly value: VerifiedClaimResponse }[]) {

@@ -11,6 +11,7 @@ import {
   type JoinedFederation,
 } from '../../core/index.js';
 import { requestHealth } from '../../owner/health/request.js';
+import { ItemReports } from '../../owner/health/same-items.js';
 import { eraseBlinds, uninstalledKeys } from '../claim/erased-secrets.js';
 import { storeTakeOver } from './store-take-over.js';
 
@@ -43,14 +44,16 @@ export async function confirmTakeOvers(context: ClientContext, known: JoinedFede
 async function fetchVersion(context: ClientContext, federation: JoinedFederation, pending: PendingKey) {
   const { federationId, newOwnerKey: key, seed, issuedAt: createdAt, manifestId } = pending;
   const owner = { key: signingKeyPairFromSeed(seed.reveal()), stored: { federationId, key, seed, createdAt } };
+  const items = new ItemReports(federation.config.size);
   const { ok, outcomes } = await collect(
     context,
     federation.guardians,
     async (guardian, options) => {
-      const { response, isFresh } = await requestHealth(context, federation, owner, guardian, options);
+      const { response, body, isFresh } = await requestHealth(context, federation, owner, guardian, options);
+      items.add(guardian.index, { health: body, response });
       return isFresh ? findVersion(response.statements, manifestId, federation) : null;
     },
-    { step: 'check-up' },
+    items.waiting,
   );
   const reports = ok.flatMap(({ index, value }) => (value === null ? [] : [{ index, value }]));
   const agreed = groupByAgreement(reports, ({ partId, version }) => `${partId}/${version.policy}`).find(({ indexes }) =>

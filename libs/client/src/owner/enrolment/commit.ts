@@ -21,8 +21,6 @@ import { hasFreshReceipts, parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import { federationTime } from '../../core/clock-correction.js';
 import { failExpired } from './stored-enrolment.js';
 
-/** Milliseconds to wait for the other holders once q have committed. */
-const GRACE_MS = 3000;
 /** The response of a guardian that no longer has the version: it was restored, or a reshare discarded the version. */
 const NOT_HELD = 'BACKUP_NOT_FOUND';
 
@@ -95,6 +93,6 @@ function sendCommit(
         throw isMoved ? new MovedError(guardian.index, NOT_HELD, { cause: error }) : error;
       }
     },
-    { step: 'commit', need, graceMs: GRACE_MS },
+    { step: 'commit', need, hearsOthers: true },
   );
 }

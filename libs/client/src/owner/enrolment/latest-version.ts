@@ -23,6 +23,7 @@ import {
 import { openChoiceOf, type OpenChoice } from '../health/open-choice.js';
 import { agreedPending } from '../health/pending-for-heirs.js';
 import { requestHealthOf } from '../health/request.js';
+import { ItemReports } from '../health/same-items.js';
 import { standingOf, type Standing, type StandingReport } from '../health/standing.js';
 import type { DeviceOwnerKey } from '../owner-key.js';
 import type { VersionNumbers } from './seal-version.js';
@@ -156,6 +157,7 @@ async function askAll(
 ) {
   const { config, guardians, federationId } = federation;
   const fresh = new Map<number, StandingReport>();
+  const items = new ItemReports(config.size);
   const collected = await collect<VersionReport | null>(
     context,
     guardians,
@@ -171,6 +173,7 @@ async function askAll(
       );
       if (!isFresh) return null;
       fresh.set(guardian.index, { health: body, response });
+      items.add(guardian.index, { health: body, response });
       const held = body.backups.filter((backup) => backup.backupId === backupId);
       const versions = held.map((backup) => backup.backupVersion);
       const policies = response.statements.filter(
@@ -202,7 +205,7 @@ async function askAll(
         pendingForHeirs: response.pendingForHeirs,
       };
     },
-    { step: 'check-up' },
+    items.waiting,
   );
   return { ...collected, fresh, size: config.size };
 }

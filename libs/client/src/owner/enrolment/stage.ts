@@ -28,8 +28,6 @@ import {
 import { weighKeyRefusals } from './refused-key.js';
 import { saveReceipts, versionOf } from './stored-enrolment.js';
 
-/** Milliseconds to wait for other guardians once there are enough receipts. */
-const GRACE_MS = 3000;
 /** Members of a rejection that report the guardian's latest numbers. */
 export const LATEST_NUMBER_FIELDS = ['latestVersion', 'latestPolicy'] as const;
 
@@ -161,7 +159,7 @@ async function sendParts(
       {
         step: 'stage',
         need: need - known.length,
-        graceMs: GRACE_MS,
+        hearsOthers: true,
         transfer: Transfer.of(context, { step: 'stage', bytes: payload.length, copies: guardians.length }),
       },
     );

@@ -18,6 +18,7 @@ import {
 } from '../../core/index.js';
 import type { DeviceOwnerKey } from '../owner-key.js';
 import { memoryFor } from './remembered.js';
+import { ItemReports } from './same-items.js';
 
 /** What a check-up request may carry: signed, a push endpoint or mail code; beside it, further questions. */
 interface CheckUpExtras extends Pick<Body<'check-up-request'>, 'push' | 'mailCode'> {
@@ -82,21 +83,24 @@ export async function requestHealth(...request: Parameters<typeof sendCheckUp>) 
 }
 
 /** Asks every guardian about one key, with {@link requestHealth}. */
-export const collectHealth = (
+export function collectHealth(
   context: ClientContext,
   federation: JoinedFederation,
   owner: DeviceOwnerKey,
   patience: Partial<Pick<ClientContext['patience'], 'retries' | 'timeoutMs'>> = {},
-) =>
-  collect(
+) {
+  const reports = new ItemReports(federation.config.size);
+  return collect(
     context,
     federation.guardians,
-    (guardian, options) => requestHealth(context, federation, owner, guardian, options),
-    {
-      step: 'check-up',
-      ...patience,
+    async (guardian, options) => {
+      const found = await requestHealth(context, federation, owner, guardian, options);
+      reports.add(guardian.index, { health: found.body, response: found.response });
+      return found;
     },
+    { ...reports.waiting, ...patience },
   );
+}
 
 /**
  * As {@link requestHealth}, and asks again about the expected backups that the response omits. From the key alone, a guardian

@@ -16,6 +16,8 @@ export type HoldingStatus =
   | 'stale-epoch'
   /** The guardian works, but has asked to wait, for example because of a rate limit. */
   | 'busy'
+  /** The guardian had not responded when enough others had. He may be up or down: `checkUpFully` waits for him. */
+  | 'slow'
   | 'unreachable'
   | 'refused';
 
@@ -75,7 +77,7 @@ export interface BackupHealth {
   readonly takenOver: TakeOver | null;
   /**
    * Indexes of the guardians that say they can warn the owner by e-mail, and of those that lack a mail server or the address. A guardian
-   * that did not respond or holds a different policy from this device is in neither list.
+   * that did not respond or holds a different policy from this device is in neither list. Absent if only a `slow` guardian could be a sender.
    */
   readonly mail?: { readonly senders: readonly number[]; readonly nonSenders: readonly number[] };
 }

@@ -52,6 +52,7 @@ export function mergeStates(
     exposures: unlessEmpty(joinLists(own.exposures ?? [], exposures, exposureId, mergeExposure), own.exposures),
     sideKeys: unlessEmpty(sideKeysOf(own, imported, takenOver), own.sideKeys),
     dropped: unlessEmpty(dropped, own.dropped),
+    ...(own.lastCheckUps && { lastCheckUps: own.lastCheckUps }),
   };
 }
 

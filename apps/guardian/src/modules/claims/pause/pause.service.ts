@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { Inject, Injectable } from '@nestjs/common';
 import { memoize } from '@wardkeep/crypto/internal';
 import { type GuardianStatement, parseGuardianIndex, type StatementId } from '@wardkeep/protocol/internal';
@@ -95,17 +96,21 @@ export class PauseService {
     const { size, current } = await this.federation.current();
     const holders = [by.index];
     const others = current.guardians.filter(({ index }) => index !== by.index);
-    await Promise.all(
+    const enough = new AbortController();
+    const asked = Promise.all(
       others.map(async ({ index }) => {
         try {
           const signal = AbortSignal.timeout(PEER_TIMEOUT_MS);
           const { results } = await this.peers.call(index, 'push', { statements: [{ text }] }, { signal });
           if (results[0]?.accepted === true) holders.push(parseGuardianIndex(index));
+          if (size.blocksEveryQuorum(holders)) enough.abort();
         } catch (error) {
           this.log.info({ err: error, peer: index }, 'peer did not confirm a pause');
         }
       }),
     );
+    // She is waiting, so the remaining deliveries go on without her.
+    await Promise.race([asked, once(enough.signal, 'abort')]);
     return size.blocksEveryQuorum(holders);
   }
 }
