@@ -1,5 +1,4 @@
 /** The owner's check-up: proofs of possession, open claims and epoch transitions. */
-import { cryptoReady } from '@wardkeep/crypto/internal';
 import {
   hasGuardian,
   parseEnvelopeOf,
@@ -42,7 +41,7 @@ import { findAttendedRestores, deathReports, otherBackupsIn, otherReleasesIn, ve
 import { hasUnconfirmedRelease, saveExposures } from './exposures.js';
 import { learnHome } from './learn-home.js';
 import { saveMove } from './unseen-move.js';
-import { waitingForAll } from '../core/spare-time.js';
+import { beginOperation, waitingForAll } from '../core/spare-time.js';
 import { haveOtherKeys } from '../core/other-keys.js';
 import { repeatForgottenVetoes } from './forgotten-vetoes.js';
 import { resendPendingVetoes } from '../owner/veto.js';
@@ -75,7 +74,7 @@ import { mayBeOutranked, reaffirmPolicy } from '../owner/reaffirm-policy.js';
  * @throws InputError NOT_JOINED, NOT_ENROLLED
  */
 export async function checkUp(context: ClientContext, federationId?: FederationId): Promise<CheckUpResult> {
-  await cryptoReady();
+  context = await beginOperation(context);
   await resendPendingVetoes(context, federationId);
   const known = await openFederation(context, federationId);
   await eraseLeftoverBlinds(context);

@@ -1,6 +1,6 @@
 /** Adds documents to an open claim. */
-import { cryptoReady } from '@wardkeep/crypto/internal';
 import type { ClientContext } from '../core/index.js';
+import { beginOperation } from '../core/spare-time.js';
 import { loadClaim } from './claim/claim-session.js';
 import type { EvidenceReport } from './claim/documents.js';
 import { type DocumentInput, saveDocuments } from './claim/save-documents.js';
@@ -26,7 +26,7 @@ export interface AddEvidenceInput {
  * @throws ProtocolError EVIDENCE_TOO_LARGE; CLAIM_INVALID for too many documents, in which case none is stored
  */
 export async function addEvidence(context: ClientContext, input: AddEvidenceInput): Promise<EvidenceReport> {
-  await cryptoReady();
+  context = await beginOperation(context);
   const { claimId } = await loadClaim(context, input.claimId);
   await saveDocuments(context, claimId, input.evidence);
   return sendEvidence(context, claimId);

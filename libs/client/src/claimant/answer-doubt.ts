@@ -1,6 +1,7 @@
 /** Ends the task of moving the funds out of a doubted backup. */
 import { parseEnvelopeOf, type BackupId } from '@wardkeep/protocol/internal';
 import { InputError, readState, type ClientContext, type DeviceState, type StoredBackup } from '../core/index.js';
+import { beginOperation } from '../core/spare-time.js';
 import { deleteBackup } from '../owner/delete-backup.js';
 import { isDoubted, isInUse } from '../owner/doubted.js';
 import { mayHaveSameOwner } from '../owner/life-events/same-person.js';
@@ -36,6 +37,7 @@ export async function answerDoubt(
   backupId: BackupId,
   answer: 'moved' | 'not-mine',
 ): Promise<boolean> {
+  context = await beginOperation(context);
   if (!['moved', 'not-mine'].includes(answer))
     throw new InputError('INPUT_INVALID', 'answer must be moved or not-mine');
   const { backups, claims } = await readState(context);

@@ -1,11 +1,12 @@
 /** Waits for a claim's status to change, by asking one guardian after another (docs/protocol/claims.md#waiting). */
-import { cryptoReady, signingKeyPairFromSeed } from '@wardkeep/crypto/internal';
+import { signingKeyPairFromSeed } from '@wardkeep/crypto/internal';
 import type { ClaimQueryResponse } from '@wardkeep/protocol/internal';
 import { sendDated } from '../core/ask-time.js';
 import { openFederation, readState, type ClientContext, type GuardianApi } from '../core/index.js';
 import { outcomeOfError } from '../core/outcome.js';
 import { isBusyCode } from '../core/passing-codes.js';
 import { ResponseMemory } from '../core/response-memory.js';
+import { beginOperation } from '../core/spare-time.js';
 import { buildClaimQuery, loadClaim, type ClaimParticipant } from './claim/claim-session.js';
 import { FIRST_PAUSE_MS, pauseAfter } from './claim/pauses.js';
 import { countWatched, findWatch, saysTheSame, type Watch } from './claim/watch.js';
@@ -48,7 +49,7 @@ export async function waitForClaimNews(context: ClientContext, claimId: string):
 
 /** One step of {@link waitForClaimNews}, for a page that keeps its own timers. */
 export async function checkClaimNews(context: ClientContext, claimId: string): Promise<ClaimNews> {
-  await cryptoReady();
+  context = await beginOperation(context);
   const participant = await loadParticipant(context, claimId);
   const watch = findWatch(context, claimId);
   if (watch === undefined) return { hasNews: true, pauseMs: FIRST_PAUSE_MS };

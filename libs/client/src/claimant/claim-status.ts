@@ -1,5 +1,4 @@
 /** Queries the status of a claim. */
-import { cryptoReady } from '@wardkeep/crypto/internal';
 import { verificationWords, type FederationSize, type PathHeader, type SeedDoubt } from '@wardkeep/protocol/internal';
 import { reportedCorrection, federationTime } from '../core/clock-correction.js';
 import { acrossEpochs } from '../core/across-epochs.js';
@@ -16,6 +15,7 @@ import {
   type StoredClaim,
   median,
 } from '../core/index.js';
+import { beginOperation } from '../core/spare-time.js';
 import { pendingActsOf, type PendingAct } from '../owner/acts/pending-acts.js';
 import { confirmClaimActs } from '../owner/acts/send-act.js';
 import { changeClaim, getStoredClaim, loadClaim, storedClaimIn, type OpenedClaim } from './claim/claim-session.js';
@@ -116,7 +116,7 @@ export interface ClaimStatusReport extends ClaimSummary {
  * @throws TooFewGuardiansError if no guardian responds; RefusedError if they agree on a rejection
  */
 export async function claimStatus(context: ClientContext, claimId?: string): Promise<ClaimStatusReport> {
-  await cryptoReady();
+  context = await beginOperation(context);
   const known = await getStoredClaim(context, claimId);
   if (isFinished(known)) return finishedReport(context, known);
   const claim = await loadClaim(context, known.claimId);
@@ -186,7 +186,7 @@ export async function backupStatus(
   context: ClientContext,
   { claimId, backupId }: BackupStatusInput,
 ): Promise<readonly VersionReport[]> {
-  await cryptoReady();
+  context = await beginOperation(context);
   const claim = await loadClaim(context, claimId);
   const { current, queried } = await queryAcrossEpochs(context, claim, (each) => queryBefore(context, each, backupId));
   return buildStatusReport(current, queried).backups.map(({ isMeant: _, ...version }) => version);

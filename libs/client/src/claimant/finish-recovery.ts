@@ -1,6 +1,6 @@
 /** Erases what a recovery has left on the device. */
-import { cryptoReady } from '@wardkeep/crypto/internal';
 import { changeState, readState, type ClientContext, type StoredClaim } from '../core/index.js';
+import { beginOperation } from '../core/spare-time.js';
 import { getStoredClaim, loadClaim, type OpenedClaim } from './claim/claim-session.js';
 import { isFinished, isRecovery, markSaved, takeOversOf } from './claim/erased-secrets.js';
 import { queryClaim, type QueriedClaim } from './claim/query-claim.js';
@@ -31,7 +31,7 @@ export interface FinishRecoveryInput {
  * @throws InputError NOT_CLAIMED
  */
 export async function finishRecovery(context: ClientContext, input: FinishRecoveryInput): Promise<boolean> {
-  await cryptoReady();
+  context = await beginOperation(context);
   const stored = await getStoredClaim(context, input.claimId);
   if (isFinished(stored) || !isRecovery(stored)) return isFinished(stored);
   // A repeated recovery may have opened the renewed version, and the guess at the one taken over is then saved too.

@@ -1,5 +1,5 @@
 /** Opens a claim. */
-import { cryptoReady, SecretBytes } from '@wardkeep/crypto/internal';
+import { SecretBytes } from '@wardkeep/crypto/internal';
 import {
   admissionDigestOf,
   admissionKeyOf,
@@ -44,6 +44,7 @@ import { dropClaim } from './drop-claim.js';
 import { findAdmissionCode } from './claim/admission-code.js';
 import { requireSavable, saveDocuments, type DocumentInput } from './claim/save-documents.js';
 import { acrossEpochs } from '../core/across-epochs.js';
+import { beginOperation } from '../core/spare-time.js';
 import { sendEvidence } from './send-evidence.js';
 
 /** Input to {@link openClaim}. */
@@ -90,7 +91,7 @@ export function openClaim(context: ClientContext, input: OpenClaimInput): Promis
 }
 
 async function openNewClaim(context: ClientContext, input: OpenClaimInput): Promise<ClaimOpened> {
-  await cryptoReady();
+  context = await beginOperation(context);
   const { admissionCode: code } = input;
   if (code === undefined) return open(context, input);
   const derive = () => admissionKeyOf(admissionDigestOf(findAdmissionCode(code)));

@@ -1,8 +1,9 @@
 /** Compares a phrase with the guesses that this device has stored, without spending one. */
-import { blind, cryptoReady, encodeBase64url } from '@wardkeep/crypto/internal';
+import { blind, encodeBase64url } from '@wardkeep/crypto/internal';
 import { isWordless, wipeStretched } from '@wardkeep/protocol/internal';
 import { acrossEpochs } from '../core/across-epochs.js';
 import { hasEpochMismatch, quorumError, withProgress, type ClientContext, type StoredAttempt } from '../core/index.js';
+import { beginOperation } from '../core/spare-time.js';
 import { textsToTry } from '../secrets/secret-phrase.js';
 import { loadClaim } from './claim/claim-session.js';
 import { hasBlind } from './claim/erased-secrets.js';
@@ -36,7 +37,7 @@ export interface RecalledGuess {
  * @throws InputError NOT_CLAIMED; ProtocolError as `normalizeMemorable`; TooFewGuardiansError
  */
 export async function recallGuess(context: ClientContext, input: RecallGuessInput): Promise<readonly RecalledGuess[]> {
-  await cryptoReady();
+  context = await beginOperation(context);
   const claim = await loadClaim(context, input.claimId);
   const attempts = claim.stored.attempts.filter(hasBlind);
   if (attempts.length === 0) return [];

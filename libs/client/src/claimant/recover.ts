@@ -1,5 +1,4 @@
 /** Recovers the secrets of a backup with an approved claim. */
-import { cryptoReady } from '@wardkeep/crypto/internal';
 import {
   claimRules,
   isLockedByName,
@@ -26,6 +25,7 @@ import {
 import { createCallQueue } from '../core/one-at-a-time.js';
 import { awaitedIn } from '../core/awaited-guardians.js';
 import { acrossEpochs } from '../core/across-epochs.js';
+import { beginOperation } from '../core/spare-time.js';
 import { loadClaim, type OpenedClaim } from './claim/claim-session.js';
 import { isRecovery } from './claim/erased-secrets.js';
 import { isCausedByDamage, unavailableError } from './claim/unavailable.js';
@@ -145,7 +145,7 @@ async function openAndTakeOver(
   input: RecoverInput & { readonly mayTakeOver?: (secrets: readonly BackupSecret[], of: ManifestHeader) => boolean },
   review?: ReviewConditions,
 ): Promise<Recovered> {
-  await cryptoReady();
+  context = await beginOperation(context);
   const memorable = input.memorable ?? null;
   // Unusable text fails before any request.
   if (memorable !== null) normalizeMemorableText(memorable);

@@ -1,5 +1,4 @@
 /** Uploads a claim's documents once a guardian has admitted the claim. */
-import { cryptoReady } from '@wardkeep/crypto/internal';
 import {
   collect,
   findStoredBytes,
@@ -26,6 +25,7 @@ import {
 } from './claim/documents.js';
 import { queryClaim, type QueriedClaim } from './claim/query-claim.js';
 import { acrossEpochs } from '../core/across-epochs.js';
+import { beginOperation } from '../core/spare-time.js';
 
 /**
  * Sends each reachable guardian the evidence lists that it lacks, and the files once it knows that the claim is
@@ -40,7 +40,7 @@ import { acrossEpochs } from '../core/across-epochs.js';
  * @throws InputError NOT_CLAIMED; DOCUMENT_LOST, once, if a stored document is damaged or gone. The others have then been sent
  */
 export async function sendEvidence(context: ClientContext, claimId?: string): Promise<EvidenceReport> {
-  await cryptoReady();
+  context = await beginOperation(context);
   const claim = await loadClaim(context, claimId);
   const lost: StoredDocument[] = [];
   const { report } = await acrossEpochs(

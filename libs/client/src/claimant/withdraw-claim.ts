@@ -1,8 +1,8 @@
 /** Withdraws a claim. */
-import { cryptoReady } from '@wardkeep/crypto/internal';
 import { parseEnvelopeOf, signStatement, type StatementId } from '@wardkeep/protocol/internal';
 import { federationTime } from '../core/clock-correction.js';
 import { InputError, readState, type ClientContext, type GuardianOutcome, type StoredAct } from '../core/index.js';
+import { beginOperation } from '../core/spare-time.js';
 import { findActs } from '../owner/acts/pending-acts.js';
 import { sendAct } from '../owner/acts/send-act.js';
 import { loadClaim, type OpenedClaim } from './claim/claim-session.js';
@@ -32,7 +32,7 @@ export interface ClaimWithdrawn {
  *   `ClientError.isPending`
  */
 export async function withdrawClaim(context: ClientContext, claimId?: string): Promise<ClaimWithdrawn> {
-  await cryptoReady();
+  context = await beginOperation(context);
   const claim = await loadClaim(context, claimId);
   await requireNoOwnerKey(context, claim);
   const [pending] = findActs(await readState(context), { type: 'withdraw', claimId: claim.claimId });

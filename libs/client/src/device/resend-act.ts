@@ -1,8 +1,8 @@
 /** Sends a pending act again. */
-import { cryptoReady } from '@wardkeep/crypto/internal';
 import { resendClaim } from '../claimant/open-claim.js';
 import { sendWithdrawal } from '../claimant/withdraw-claim.js';
 import { InputError, readState, type ClientContext, type GuardianOutcome } from '../core/index.js';
+import { beginOperation } from '../core/spare-time.js';
 import { describeAct, findActs } from '../owner/acts/pending-acts.js';
 import { sendAct } from '../owner/acts/send-act.js';
 
@@ -19,7 +19,7 @@ import { sendAct } from '../owner/acts/send-act.js';
  * @throws RefusedError, TooFewGuardiansError. With `isPending` the act stays pending, and without it is not done
  */
 export async function resendAct(context: ClientContext, actId: string): Promise<readonly GuardianOutcome[]> {
-  await cryptoReady();
+  context = await beginOperation(context);
   const [act] = findActs(await readState(context), { actId });
   if (act === undefined) throw new InputError('INPUT_INVALID', 'no such act is pending; it may have been confirmed');
   const { type } = describeAct(act);

@@ -1,5 +1,5 @@
 /** Fetches the record of an estate, for an heir who opened or joined a claim. */
-import { cryptoReady, inSteps, signingKeyPairFromSeed } from '@wardkeep/crypto/internal';
+import { inSteps, signingKeyPairFromSeed } from '@wardkeep/crypto/internal';
 import {
   buildKemOffer,
   type EstateRecord,
@@ -24,6 +24,7 @@ import {
   withProgress,
   type ClientContext,
 } from '../core/index.js';
+import { beginOperation } from '../core/spare-time.js';
 import { combineEstate } from './combine-estate.js';
 
 /**
@@ -41,7 +42,7 @@ import { combineEstate } from './combine-estate.js';
  *   TooFewGuardiansError if fewer than t guardians respond
  */
 export async function estateRecord(context: ClientContext, claimId?: string): Promise<EstateRecord> {
-  await cryptoReady();
+  context = await beginOperation(context);
   const heir = await loadHeir(context, claimId);
   const { record } = await acrossEpochs(
     context,

@@ -1,5 +1,4 @@
 /** Joins an inheritance claim that another heir has opened. */
-import { cryptoReady } from '@wardkeep/crypto/internal';
 import {
   buildJoin,
   findClaimCode,
@@ -26,6 +25,7 @@ import {
   membershipForSealing,
 } from '../core/index.js';
 import { openForClaim } from '../core/refresh-federation.js';
+import { beginOperation } from '../core/spare-time.js';
 import { sendAct } from '../owner/acts/send-act.js';
 
 /** Input to {@link joinClaim}. */
@@ -66,7 +66,7 @@ export function joinClaim(context: ClientContext, input: JoinClaimInput): Promis
 }
 
 async function joinOrResend(context: ClientContext, input: JoinClaimInput): Promise<ClaimJoined> {
-  await cryptoReady();
+  context = await beginOperation(context);
   const claimId = findClaimCode(input.claim) ?? statementIdField.safeParse(input.claim.trim()).data;
   if (claimId === undefined) throw new InputError('INPUT_INVALID', 'not a valid claim code');
   const federation = await openForClaim(context, input.federationId);

@@ -1,5 +1,5 @@
 /** Queries the status of a joined claim. */
-import { cryptoReady, signingKeyPairFromSeed } from '@wardkeep/crypto/internal';
+import { signingKeyPairFromSeed } from '@wardkeep/crypto/internal';
 import { parseEnvelopeOf, verificationWords } from '@wardkeep/protocol/internal';
 import {
   withProgress,
@@ -15,6 +15,7 @@ import { watchStatus } from '../claimant/claim/watch.js';
 import { queryClaim } from '../claimant/claim/query-claim.js';
 import { acrossEpochs } from '../core/across-epochs.js';
 import { reportedCorrection } from '../core/clock-correction.js';
+import { beginOperation } from '../core/spare-time.js';
 import { confirmClaimActs } from '../owner/acts/send-act.js';
 
 /** Result of {@link joinStatus}. A joined heir sees the progress but receives no secrets. */
@@ -36,7 +37,7 @@ export interface JoinStatusReport extends ClaimSummary {
  * @throws TooFewGuardiansError if no guardian responds; RefusedError if they agree on a rejection
  */
 export async function joinStatus(context: ClientContext, claimId?: string): Promise<JoinStatusReport> {
-  await cryptoReady();
+  context = await beginOperation(context);
   const { joins } = await readState(context);
   const stored = joins.findLast((each) => claimId === undefined || each.claimId === claimId);
   if (stored === undefined) throw new InputError('NOT_CLAIMED', 'this device has joined no such claim');

@@ -1,5 +1,5 @@
 /** Joins a federation with an invite. */
-import { cryptoReady, decodeBase64url, encodeBase64url, SecretBytes, inSteps } from '@wardkeep/crypto/internal';
+import { decodeBase64url, encodeBase64url, SecretBytes, inSteps } from '@wardkeep/crypto/internal';
 import {
   ANY_GUARDIAN_INDEX,
   inviteKeyOf,
@@ -35,6 +35,7 @@ import {
 import { verifiedMembershipInSteps } from '../core/merge-memberships.js';
 import { provingSender, withUnstoredKey } from '../core/prove-sender.js';
 import { recordingSplits, stateOf, withFederation } from '../core/refresh-federation.js';
+import { beginOperation } from '../core/spare-time.js';
 import { FIRST_WAVE } from './ask-ahead.js';
 
 /**
@@ -54,7 +55,7 @@ import { FIRST_WAVE } from './ask-ahead.js';
  * @throws FederationSplitError if two configs are current
  */
 export async function join(context: ClientContext, inviteText: string): Promise<JoinedFederation> {
-  await cryptoReady();
+  context = await beginOperation(context);
   return confirmAndStore(context, await discover(context, inviteText));
 }
 
@@ -67,7 +68,7 @@ export async function joinVia(
   inviteText: string,
   urls: readonly string[],
 ): Promise<JoinedFederation> {
-  await cryptoReady();
+  context = await beginOperation(context);
   return confirmAndStore(context, await discover(context, inviteText, urls.map(parseNodeAddress)));
 }
 
@@ -83,7 +84,7 @@ export async function reconnect(
   federationId: FederationId,
   urls: readonly string[],
 ): Promise<JoinedFederation> {
-  await cryptoReady();
+  context = await beginOperation(context);
   const { config } = await openFederation(context, federationId);
   const invite = {
     federationId: decodeBase64url(federationId),

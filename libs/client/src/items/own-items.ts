@@ -1,5 +1,4 @@
 /** Lists an owner's items as the guardians know them, and adds those that this device lacks (docs/adr/devices.md). */
-import { cryptoReady } from '@wardkeep/crypto/internal';
 import type { BackupId } from '@wardkeep/protocol/internal';
 import {
   changeState,
@@ -9,6 +8,7 @@ import {
   type DeviceState,
   type StoredBackup,
 } from '../core/index.js';
+import { beginOperation } from '../core/spare-time.js';
 import { haveSameOwner, mayHaveSameOwner, type ItemNames } from '../owner/life-events/same-person.js';
 import { isDoubted } from '../owner/doubted.js';
 import { getOwnerKey } from '../owner/owner-key.js';
@@ -101,7 +101,7 @@ async function assessAll(
   context: ClientContext,
   state: DeviceState,
 ): Promise<{ keys: KeyReports[]; assessed: AssessedItem[] }> {
-  await cryptoReady();
+  context = await beginOperation(context);
   const stored = storedItems(state);
   const itemsOf = (key: string) => stored.filter(({ ownerKey }) => ownerKey === key);
   const onePerKey = new Map(stored.map((item) => [item.ownerKey, item]));

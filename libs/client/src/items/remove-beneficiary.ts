@@ -2,6 +2,7 @@
 import { normalizeIdentity, ProtocolError, type BackupId, type IdentityInput } from '@wardkeep/protocol/internal';
 import { claimStatus } from '../claimant/claim-status.js';
 import { ClientError, InputError, readState, type ClientContext } from '../core/index.js';
+import { beginOperation } from '../core/spare-time.js';
 import { listUnrestored } from '../device/unrestored.js';
 import { claimOverview } from '../device/views.js';
 import { changePolicyChecked } from '../owner/changes/checked-policy.js';
@@ -49,6 +50,7 @@ export interface RemovalResult {
  * @throws ProtocolError as `normalizeIdentity`
  */
 export async function removeBeneficiary(context: ClientContext, removal: BeneficiaryRemoval): Promise<RemovalResult> {
+  context = await beginOperation(context);
   const { backupIds, person, replacement } = removal;
   const now = context.clock.now();
   normalizeIdentity(person, now);

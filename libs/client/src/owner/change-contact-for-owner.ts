@@ -1,5 +1,4 @@
 /** Changes how guardians reach an owner, for all her items. */
-import { cryptoReady } from '@wardkeep/crypto/internal';
 import {
   EMPTY_PLAN,
   findOwnerMail,
@@ -10,6 +9,7 @@ import {
   type Plan,
 } from '@wardkeep/protocol/internal';
 import { ClientError, InputError, readState, type ClientContext, type StoredBackup } from '../core/index.js';
+import { beginOperation } from '../core/spare-time.js';
 import { changeOwnerContact, type ChangeOwnerContactInput } from './change-owner-contact.js';
 import { isInUse } from './doubted.js';
 import { findRenewalAtStake } from './enrolment/stored-enrolment.js';
@@ -53,7 +53,7 @@ export async function changeContactForOwner(
   context: ClientContext,
   { isForOneItem, ...input }: OwnerContactRequest,
 ): Promise<OtherItemsReached> {
-  await cryptoReady();
+  context = await beginOperation(context);
   const { backupId, federationId, ...change } = input;
   const { stored, owner } = await openOwnBackup(context, backupId, federationId);
   const before = (await readPlan(stored, owner)) ?? EMPTY_PLAN;

@@ -1,5 +1,5 @@
 /** Changes the policy (release conditions) and plan (information for guardians) of a backup. */
-import { canonicalizeSent, cryptoReady } from '@wardkeep/crypto/internal';
+import { canonicalizeSent } from '@wardkeep/crypto/internal';
 import {
   buildPolicy,
   deriveContentKey,
@@ -19,6 +19,7 @@ import {
   type GuardianOutcome,
   membershipForSealing,
 } from '../core/index.js';
+import { beginOperation } from '../core/spare-time.js';
 import { findActs, withPendingPolicy } from './acts/pending-acts.js';
 import { sendAct } from './acts/send-act.js';
 import { requireUndoubted } from './doubted.js';
@@ -78,7 +79,7 @@ export async function amendPolicy(
   amend: (newest: Body<'policy'>, plan: Plan | null, isPending: boolean) => Omit<PolicyToSign, 'number'>,
   { mayChoose = false, isRestatement = false, isUnattended = false } = {},
 ): Promise<readonly GuardianOutcome[]> {
-  await cryptoReady();
+  context = await beginOperation(context);
   const { federation: joined, key, owner, stored } = await openOwnBackup(context, backupId, federationId);
   requireUndoubted(stored);
   const { backups, enrolments } = await readState(context);

@@ -1,6 +1,7 @@
 /** One check-in for all of a person's items. */
 import type { BackupId, FederationId } from '@wardkeep/protocol/internal';
 import { InputError, readState, RefusedError, type ClientContext } from '../core/index.js';
+import { beginOperation } from '../core/spare-time.js';
 import { requireNoDeathClaim, sendCheckIn, type CheckInResult } from './check-in.js';
 import { isInUse } from './doubted.js';
 import { haveSameOwner } from './life-events/same-person.js';
@@ -27,6 +28,7 @@ export async function checkInForOwner(
   backupIds: readonly BackupId[],
   federationId?: FederationId,
 ): Promise<OwnerCheckInResult> {
+  context = await beginOperation(context);
   const { backups } = await readState(context);
   const now = context.clock.now();
   const others = backups

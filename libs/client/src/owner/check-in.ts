@@ -4,6 +4,7 @@ import { parseEnvelope, signStatement, type BackupId, type FederationId } from '
 import { acrossEpochs } from '../core/across-epochs.js';
 import { askTime } from '../core/ask-time.js';
 import { readState, type ClientContext, type GuardianOutcome } from '../core/index.js';
+import { beginOperation } from '../core/spare-time.js';
 import { findActs } from './acts/pending-acts.js';
 import { sendAct } from './acts/send-act.js';
 import { requireClaimsAnswered } from './open-claims.js';
@@ -38,6 +39,7 @@ export async function checkIn(
   backupId: BackupId,
   federationId?: FederationId,
 ): Promise<CheckInResult> {
+  context = await beginOperation(context);
   await requireNoDeathClaim(context, [backupId], federationId);
   return sendCheckIn(context, backupId, federationId);
 }

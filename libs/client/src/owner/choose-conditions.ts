@@ -1,5 +1,5 @@
 /** Lets the owner of a recovered backup or will say which conditions are hers (docs/protocol/recovery.md). */
-import { cryptoReady, generateKemKeyPair, inSteps, type SealingKeyPair } from '@wardkeep/crypto/internal';
+import { generateKemKeyPair, inSteps, type SealingKeyPair } from '@wardkeep/crypto/internal';
 import {
   buildKemOffer,
   fitToGuardians,
@@ -21,6 +21,7 @@ import {
   type ClientContext,
   type GuardianOutcome,
 } from '../core/index.js';
+import { beginOperation } from '../core/spare-time.js';
 import { amendPolicy } from './change-policy.js';
 import { recoveredEntryOf } from './health/open-choice.js';
 import { requestHealth } from './health/request.js';
@@ -65,7 +66,7 @@ export async function fetchConditions(
   backupId: BackupId,
   federationId?: FederationId,
 ): Promise<readonly OfferedConditions[]> {
-  await cryptoReady();
+  context = await beginOperation(context);
   const { federation: known, stored, owner } = await openOwnBackup(context, backupId, federationId);
   const latest = await fetchLatestVersion(context, known, owner, backupId);
   if (latest?.choice === null) {
@@ -145,7 +146,7 @@ export async function chooseConditions(
   context: ClientContext,
   choice: ConditionsChoice,
 ): Promise<readonly GuardianOutcome[]> {
-  await cryptoReady();
+  context = await beginOperation(context);
   return signChoice(context, choice, await fetchConditions(context, choice.backupId, choice.federationId));
 }
 

@@ -1,8 +1,9 @@
 /** Deletes a backup. */
-import { cryptoReady, encodeBase64url } from '@wardkeep/crypto/internal';
+import { encodeBase64url } from '@wardkeep/crypto/internal';
 import { signStatement, type BackupId, type FederationId } from '@wardkeep/protocol/internal';
 import { askTime } from '../core/ask-time.js';
 import { InputError, readState, type ClientContext, type GuardianOutcome } from '../core/index.js';
+import { beginOperation } from '../core/spare-time.js';
 import { findActs } from './acts/pending-acts.js';
 import { sendAct } from './acts/send-act.js';
 import { openOwnBackup, ownerStatementFields } from './owner-statement.js';
@@ -37,7 +38,7 @@ export async function deleteBackup(
   backupId: BackupId,
   federationId?: FederationId,
 ): Promise<DeletionResult> {
-  await cryptoReady();
+  context = await beginOperation(context);
   const own = await openOwnBackup(context, backupId, federationId);
   const [pending] = findActs(await readState(context), { type: 'deletion', backupId });
   const outcomes = await sendAct(context, pending ?? { statement: await signDeletion(context, own) }, own.federation);

@@ -1,8 +1,8 @@
 /** Discards an interrupted enrolment. */
-import { cryptoReady } from '@wardkeep/crypto/internal';
 import type { BackupId } from '@wardkeep/protocol/internal';
 import { type ClientContext, InputError, openFederation } from '../core/index.js';
 import { oneSavingAtATime } from '../core/one-at-a-time.js';
+import { beginOperation } from '../core/spare-time.js';
 import { isSealedFor } from './enrolment/stage-and-commit.js';
 import { discardPending, getPending } from './enrolment/stored-enrolment.js';
 import { reaffirmPolicy } from './reaffirm-policy.js';
@@ -23,7 +23,7 @@ import { reaffirmPolicy } from './reaffirm-policy.js';
  */
 export function dropEnrolment(context: ClientContext, backupId?: BackupId): Promise<void> {
   return oneSavingAtATime(context, ['dropEnrolment', backupId], async () => {
-    await cryptoReady();
+    context = await beginOperation(context);
     const stored = await getPending(context, backupId);
     const { config } = await openFederation(context, stored.federationId);
     if (stored.commit !== null && isSealedFor(stored, config)) {

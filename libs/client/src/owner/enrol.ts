@@ -1,5 +1,4 @@
 /** Enrols a backup: encrypts it on the device, stages it with every guardian, then commits it. */
-import { cryptoReady } from '@wardkeep/crypto/internal';
 import { backupIdOf, type FederationId } from '@wardkeep/protocol/internal';
 import { clockCorrection, TOLERANCE_MS } from '../core/clock-correction.js';
 import {
@@ -39,6 +38,7 @@ import { refreshFederation, refreshIfStale } from '../core/refresh-federation.js
 import { hasChangedKeys, isEpochMismatch } from '../core/across-epochs.js';
 import { oneSavingAtATime } from '../core/one-at-a-time.js';
 import { preconnect } from '../core/transport.js';
+import { beginOperation } from '../core/spare-time.js';
 
 /** Input to {@link enrol}. */
 export interface EnrolRequest extends VersionToEnrol, ReceiptOptions {
@@ -83,7 +83,7 @@ const MAX_ATTEMPTS = 3;
  */
 export function enrol(context: ClientContext, request: EnrolRequest): Promise<EnrolmentResult> {
   return oneSavingAtATime(context, ['enrol', request], async () => {
-    await cryptoReady();
+    context = await beginOperation(context);
     await requireSoundBackup(request);
     return enrolVersion(context, request, FIRST_NUMBERS);
   });

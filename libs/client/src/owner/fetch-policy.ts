@@ -1,7 +1,7 @@
 /** Fetches the newest policy of a backup from the guardians. */
-import { cryptoReady } from '@wardkeep/crypto/internal';
 import type { BackupId, FederationId, PendingForHeirs } from '@wardkeep/protocol/internal';
 import type { ClientContext } from '../core/index.js';
+import { beginOperation } from '../core/spare-time.js';
 import { withNewest, fetchBackupReport } from './enrolment/latest-version.js';
 import { policyNumberOf } from './enrolment/staged-policies.js';
 import { openOwnBackup } from './owner-statement.js';
@@ -46,7 +46,7 @@ export async function fetchPolicyWith(
   { backupId, federationId }: { readonly backupId: BackupId; readonly federationId?: FederationId | undefined },
   asked: { readonly withPending: boolean },
 ): Promise<FetchedPolicy> {
-  await cryptoReady();
+  context = await beginOperation(context);
   const { federation, stored, owner } = await openOwnBackup(context, backupId, federationId);
   const {
     latest,

@@ -11,6 +11,7 @@ import {
   type DeviceState,
   type StoredEnrolment,
 } from '../core/index.js';
+import { beginOperation } from '../core/spare-time.js';
 import { findObstacle, type RenewalObstacle } from './enrolment/stored-enrolment.js';
 import { resumeEnrolment } from './resume-enrolment.js';
 
@@ -72,6 +73,7 @@ export async function requirePrompt(context: ClientContext, pending: StoredEnrol
  * @returns one entry for each enrolment that was pending
  */
 export async function finishEnrolments(context: ClientContext): Promise<readonly EnrolmentAttempt[]> {
+  context = await beginOperation(context);
   const state = await readState(context);
   const attempts: EnrolmentAttempt[] = [];
   for (const pending of state.enrolments) {

@@ -1,8 +1,8 @@
 /** Joins a federation and enrols a backup in one call. */
-import { cryptoReady } from '@wardkeep/crypto/internal';
 import type { BackupSecret, IdentityInput } from '@wardkeep/protocol/internal';
 import { federationOf, type ClientContext } from '../core/index.js';
 import { oneSavingAtATime } from '../core/one-at-a-time.js';
+import { beginOperation } from '../core/spare-time.js';
 import { type EnrolRequest, sealAndEnrol } from './enrol.js';
 import { requireSoundBackup } from './enrolment/require-sound.js';
 import { FIRST_NUMBERS } from './enrolment/seal-version.js';
@@ -34,7 +34,7 @@ export function joinAndEnrol(
   options: Partial<Omit<EnrolRequest, 'federationId' | 'identity' | 'memorable'>> = {},
 ): Promise<EnrolmentResult> {
   return oneSavingAtATime(context, ['joinAndEnrol', invite, secret, identity, memorable, options], async () => {
-    await cryptoReady();
+    context = await beginOperation(context);
     await requireSoundBackup({ identity, secrets: options.secrets ?? [secret] });
     const discovered = await discover(context, inviteCodeOf(invite));
     const { federationId, membership, announcements } = discovered;

@@ -1,12 +1,5 @@
 /** Tests the owner's memorable information with the guardians (docs/protocol/rehearsal.md). */
-import {
-  blind,
-  cryptoReady,
-  decodeBase64url,
-  encodeBase64url,
-  type SigningKey,
-  inSteps,
-} from '@wardkeep/crypto/internal';
+import { blind, decodeBase64url, encodeBase64url, type SigningKey, inSteps } from '@wardkeep/crypto/internal';
 import {
   commonFields,
   derivePathKeys,
@@ -27,6 +20,7 @@ import { acrossEpochs } from '../core/across-epochs.js';
 import { TooFewGuardiansError, type ClientContext } from '../core/index.js';
 import { submitStatements } from '../core/submit.js';
 import { refreshFederation } from '../core/refresh-federation.js';
+import { beginOperation } from '../core/spare-time.js';
 import { sendCheckIn } from './check-in.js';
 import { requireClaimsAnswered, type Intent } from './open-claims.js';
 import { requireStillOwn } from './health/standing.js';
@@ -80,7 +74,7 @@ export async function rehearseWith(
   request: RehearsalRequest & { readonly mayBeDeleted?: true; readonly isForSaving?: boolean },
   onRight?: OutputListener,
 ): Promise<RehearsalResult> {
-  await cryptoReady();
+  context = await beginOperation(context);
   const own = await openOwnBackup(context, request.backupId, request.federationId);
   const { latest, standing } = await fetchBackupReport(context, own.federation, own.owner, own.stored);
   if (request.mayBeDeleted !== true) requireStillOwn(standing, own.stored);

@@ -1,8 +1,8 @@
 /** Asks the guardians to erase what the owner has deleted or replaced. */
-import { cryptoReady } from '@wardkeep/crypto/internal';
 import { parseEnvelopeOf, signStatement, type BackupId, type FederationId } from '@wardkeep/protocol/internal';
 import { askTime } from '../core/ask-time.js';
 import { InputError, readState, type ClientContext, type GuardianOutcome } from '../core/index.js';
+import { beginOperation } from '../core/spare-time.js';
 import { findActs } from './acts/pending-acts.js';
 import { sendAct } from './acts/send-act.js';
 import { openOwnBackup, ownerStatementFields } from './owner-statement.js';
@@ -27,7 +27,7 @@ export async function requestErasure(
   backupId: BackupId,
   federationId?: FederationId,
 ): Promise<{ readonly outcomes: readonly GuardianOutcome[] }> {
-  await cryptoReady();
+  context = await beginOperation(context);
   const own = await openOwnBackup(context, backupId, federationId);
   const { backupVersion, endsAt } = own.stored;
   // Not what guardians call closed: if a thief has replaced her version, that would include it.

@@ -1,10 +1,10 @@
 /** Resumes an interrupted enrolment. */
-import { cryptoReady } from '@wardkeep/crypto/internal';
 import type { BackupId } from '@wardkeep/protocol/internal';
 import { acrossEpochs } from '../core/across-epochs.js';
 import { ClaimOpenError, type ClientContext, readState } from '../core/index.js';
 import { oneSavingAtATime } from '../core/one-at-a-time.js';
 import { refreshFederation } from '../core/refresh-federation.js';
+import { beginOperation } from '../core/spare-time.js';
 import { itemsUnderNameOf } from './enrolment/claimed-name.js';
 import { findCommitted } from './enrolment/find-committed.js';
 import { requireResumable } from './enrolment/require-resumable.js';
@@ -76,7 +76,7 @@ export async function continueEnrolment(
   options: ResumeOptions,
   areClaimsAnswered: boolean,
 ): Promise<EnrolmentResult> {
-  await cryptoReady();
+  context = await beginOperation(context);
   const stored = await getPending(context, backupId);
   requireNewestPolicy(await readState(context), stored);
   // Guardians may have lost their parts since their receipts. Unless q of them are there to take the parts again, the

@@ -1,5 +1,5 @@
 /** Has a guardian mail a confirmation code to the owner. */
-import { cryptoReady, type Rng } from '@wardkeep/crypto/internal';
+import { type Rng } from '@wardkeep/crypto/internal';
 import {
   EMPTY_PLAN,
   findOwnerMail,
@@ -19,6 +19,7 @@ import {
   changeState,
   readState,
 } from '../core/index.js';
+import { beginOperation } from '../core/spare-time.js';
 import { sendCheckUp } from './health/request.js';
 import type { DeviceOwnerKey } from './owner-key.js';
 import { openOwnBackup } from './owner-statement.js';
@@ -98,7 +99,7 @@ export async function sendMailCode(
   backupId: BackupId,
   federationId?: FederationId,
 ): Promise<MailCodeSent> {
-  await cryptoReady();
+  context = await beginOperation(context);
   const { federation, owner, stored } = await openOwnBackup(context, backupId, federationId);
   const address = findOwnerMail((await readPlan(stored, owner)) ?? EMPTY_PLAN);
   if (address === null) throw new InputError('INPUT_INVALID', 'the owner has no mail address for this backup');

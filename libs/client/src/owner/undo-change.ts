@@ -1,7 +1,7 @@
 /** Reverses a pending change of policy. */
-import { cryptoReady } from '@wardkeep/crypto/internal';
 import { parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import { InputError, readState, type ClientContext, type GuardianOutcome } from '../core/index.js';
+import { beginOperation } from '../core/spare-time.js';
 import { findActs } from './acts/pending-acts.js';
 import { amendPolicy } from './change-policy.js';
 import { openOwnBackup } from './owner-statement.js';
@@ -19,7 +19,7 @@ import { readPlan } from './read-policy.js';
  * @throws InputError INPUT_INVALID unless the act is pending and `reversedBy` this call; otherwise as `changePolicy`
  */
 export async function undoChange(context: ClientContext, actId: string): Promise<readonly GuardianOutcome[]> {
-  await cryptoReady();
+  context = await beginOperation(context);
   const policy = findActs(await readState(context), { actId })[0]?.replaces;
   if (policy === undefined) throw new InputError('INPUT_INVALID', 'no such change is pending and can be undone');
   const { backupId, federationId, paths } = parseEnvelopeOf(policy, 'policy').body;

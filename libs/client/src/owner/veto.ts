@@ -1,5 +1,4 @@
 /** Lets an owner stop a claim. */
-import { cryptoReady } from '@wardkeep/crypto/internal';
 import {
   backupIdField,
   decodeLink,
@@ -23,6 +22,7 @@ import {
 } from '../core/index.js';
 import { isPendingError } from '../core/not-done.js';
 import { sendUnconfirmed } from '../core/send-unconfirmed.js';
+import { beginOperation } from '../core/spare-time.js';
 import { findActs } from './acts/pending-acts.js';
 import { sendAct } from './acts/send-act.js';
 import { getOwnerKey } from './owner-key.js';
@@ -61,7 +61,7 @@ export interface VetoOutcome extends GuardianOutcome {
  * @throws RefusedError such as OWNER_KEY_REPLACED; TooFewGuardiansError, FederationSplitError. See `ClientError.isPending`
  */
 export async function veto(context: ClientContext, input: VetoInput): Promise<readonly VetoOutcome[]> {
-  await cryptoReady();
+  context = await beginOperation(context);
   const claimId = statementIdField.safeParse(input.claimId);
   const backupId = backupIdField.safeParse(input.backupId);
   if (!claimId.success || !backupId.success)

@@ -5,7 +5,7 @@
  * place of each that q guardians return. The new device fetches them, and so gets the same state, byte for byte.
  * Only the fields that this file names lose anything. All others pass through unread.
  */
-import { concatBytes, cryptoReady, decodeBase32, encodeBase32, fromUtf8, utf8 } from '@wardkeep/crypto/internal';
+import { concatBytes, decodeBase32, encodeBase32, fromUtf8, utf8 } from '@wardkeep/crypto/internal';
 import { federationIdField, signingKeyField, type FederationId } from '@wardkeep/protocol/internal';
 import { deflateSync, inflateSync } from 'fflate/browser';
 import * as z from 'zod';
@@ -22,6 +22,7 @@ import {
   type DeviceState,
 } from '../core/index.js';
 import { parseStored } from '../core/state/parse-stored.js';
+import { beginOperation } from '../core/spare-time.js';
 import { getOwnerKey } from '../owner/owner-key.js';
 import { withInlineAttachments } from './inline-attachments.js';
 import { previewImported, type ImportPreview } from './import/preview.js';
@@ -82,7 +83,7 @@ export async function exportMove(context: ClientContext, passphrase: string): Pr
 
 /** As {@link exportMove}, for a part of the device's state. */
 export async function exportMoveOf(context: ClientContext, part: DeviceState, passphrase: string): Promise<string> {
-  await cryptoReady();
+  context = await beginOperation(context);
   const stored = await withInlineAttachments(context, part, MAX_STATE_BYTES);
   const encoded = encodeDeviceState(stored);
   const state = movedState.parse(JSON.parse(encoded));
@@ -108,6 +109,7 @@ export async function importMove(
   text: string,
   options: { readonly passphrase: string; readonly replace?: boolean },
 ): Promise<DeviceState> {
+  context = await beginOperation(context);
   return storeImported(context, await completeMove(context, text, options.passphrase), options);
 }
 
@@ -117,11 +119,12 @@ export async function previewMove(
   text: string,
   options: { readonly passphrase: string },
 ): Promise<ImportPreview> {
+  context = await beginOperation(context);
   return previewImported(context, await completeMove(context, text, options.passphrase));
 }
 
 async function completeMove(context: ClientContext, text: string, passphrase: string): Promise<DeviceState> {
-  await cryptoReady();
+  context = await beginOperation(context);
   const { sources, state } = await openMove(text, passphrase);
   await Promise.all(sources.map((each) => restoreOmitted(context, state, each)));
   return parseDeviceState(JSON.stringify(state));

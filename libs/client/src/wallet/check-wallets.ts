@@ -1,5 +1,4 @@
 /** The call that a wallet makes at each start (docs/adr/wallets.md). */
-import { cryptoReady } from '@wardkeep/crypto/internal';
 import {
   canonicalWallet,
   collectWindingDown,
@@ -17,7 +16,7 @@ import { getOwnerKey } from '../owner/owner-key.js';
 import { readPlan } from '../owner/read-policy.js';
 import { unfinishedChangesIn } from '../owner/life-events/unfinished-changes.js';
 import { refreshFederation } from '../core/refresh-federation.js';
-import { waitingForAll } from '../core/spare-time.js';
+import { beginOperation, waitingForAll } from '../core/spare-time.js';
 import { addSummaries } from './add-summaries.js';
 import { isMoot, sweepNotices } from './doubted-backups.js';
 import { isGone, withWallet } from './gone-notices.js';
@@ -82,7 +81,7 @@ export async function checkWalletsWith(
   given: readonly FedimintWallet[],
   exclusively: Exclusively,
 ): Promise<readonly WalletNotice[]> {
-  await cryptoReady();
+  context = await beginOperation(context);
   const wallets = given.map(readWallet);
   const valid = wallets.flatMap((each) => ('type' in each ? [] : each));
   const unfinished = [...(await finishPending(context, exclusively)), ...(await finishRestores(context, valid))];

@@ -1,7 +1,7 @@
 /** Decides when a wallet must ask its user before guardians hold her seed without a sentence (docs/adr/wallets.md). */
-import { cryptoReady } from '@wardkeep/crypto/internal';
 import { canonicalWallet, type FederationId, type FedimintWallet } from '@wardkeep/protocol/internal';
 import { InputError, readState, type ClientContext, type DeviceState, type StoredBackup } from '../core/index.js';
+import { beginOperation } from '../core/spare-time.js';
 import { consentTo } from '../owner/changes/consent.js';
 import { hasMemorable, hasNameLock } from '../owner/version-locks.js';
 import { factsOf, mayAddFederation } from '../secrets/fedimint/invite-summary.js';
@@ -81,7 +81,7 @@ export async function fetchGuardianWarning(
   context: ClientContext,
   request: ProtectWalletRequest,
 ): Promise<GuardianWarning | null> {
-  await cryptoReady();
+  context = await beginOperation(context);
   const wallet = canonicalWallet(request.wallet);
   const { lock, insteadOf, mayMakeNewKey } = request;
   const state = await readState(context);

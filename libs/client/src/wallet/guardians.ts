@@ -3,6 +3,7 @@ import { cryptoReady } from '@wardkeep/crypto/internal';
 import type { FederationId } from '@wardkeep/protocol/internal';
 import { confirmCurrent } from '../core/confirm-current.js';
 import { openFederation, type ClientContext, type JoinedFederation } from '../core/index.js';
+import { beginOperation } from '../core/spare-time.js';
 import { membershipView } from '../device/federation-view.js';
 import { inviteCodeOf, type FedimintMeta } from '../federation/fedimint-invite.js';
 import { discover } from '../federation/join.js';
@@ -51,7 +52,7 @@ export async function fetchGuardians(
   context: ClientContext,
   invite: string | FedimintMeta,
 ): Promise<FederationGuardians> {
-  await cryptoReady();
+  context = await beginOperation(context);
   const { membership, announcements, nodes } = await discover(context, inviteCodeOf(invite));
   return guardiansIn(await confirmCurrent(context, membership, announcements, nodes));
 }

@@ -1,5 +1,5 @@
 /** Backs up a Fedimint wallet, and keeps that backup up to date (docs/adr/wallets.md). */
-import { cryptoReady, encodeBase64url, SecretBytes } from '@wardkeep/crypto/internal';
+import { encodeBase64url, SecretBytes } from '@wardkeep/crypto/internal';
 import {
   canonicalWallet,
   encodeFedimintWallet,
@@ -32,6 +32,7 @@ import { joinAndEnrol } from '../owner/join-and-enrol.js';
 import { resumeEnrolment } from '../owner/resume-enrolment.js';
 import { distinctLabel, toLabel } from '../owner/secret-label.js';
 import { refreshFederation } from '../core/refresh-federation.js';
+import { beginOperation } from '../core/spare-time.js';
 import { findReasonToAsk, guardiansUnconfirmed, hasAgreed } from './guardian-warning.js';
 import { findHeld, findWalletBackup, hasRecoveryPath, holdsSeed } from './held-wallet.js';
 import { inTurn } from './in-turn.js';
@@ -75,7 +76,7 @@ export function protectWallet(context: ClientContext, request: ProtectWalletRequ
 
 /** As {@link protectWallet}, for a caller that holds the lock of this store. */
 export async function protectInTurn(context: ClientContext, request: ProtectWalletRequest): Promise<ProtectedWallet> {
-  await cryptoReady();
+  context = await beginOperation(context);
   if (request.lock !== undefined && ((request.lock as unknown) !== 'name' || typeof request.memorable === 'string'))
     throw new InputError('INPUT_INVALID', "lock must be 'name', and takes no memorable information");
   const wallet = canonicalWallet(request.wallet);

@@ -1,5 +1,5 @@
 /** Restores Fedimint wallets on a new device, one step for each call (docs/adr/wallets.md). */
-import { cryptoReady, encodeBase64url } from '@wardkeep/crypto/internal';
+import { encodeBase64url } from '@wardkeep/crypto/internal';
 import { identityInputOf, parseInvite, verificationWords } from '@wardkeep/protocol/internal';
 import { claimStatus, type ClaimStatusReport } from '../claimant/claim-status.js';
 import { getStoredClaim } from '../claimant/claim/claim-session.js';
@@ -18,6 +18,7 @@ import {
   type StoredBackup,
   type StoredClaim,
 } from '../core/index.js';
+import { beginOperation } from '../core/spare-time.js';
 import { join } from '../federation/join.js';
 import { isDoubtAnswered, isDoubted } from '../owner/doubted.js';
 import { isSamePerson } from '../owner/life-events/same-person.js';
@@ -48,7 +49,7 @@ import { restoreStepOf } from './restore-step.js';
  * @throws WrongMemorableError; as `join`, `openClaim`, `claimStatus` and `recover`
  */
 export async function restoreWallet(context: ClientContext, request: RestoreWalletRequest): Promise<WalletRestore> {
-  await cryptoReady();
+  context = await beginOperation(context);
   if (typeof request.app !== 'string') throw new InputError('INPUT_INVALID', 'app must be the name of this app');
   if (request.takesOver === true && request.backup === undefined)
     throw new InputError('INPUT_INVALID', 'takesOver needs the backup that the user agreed to');

@@ -1,5 +1,5 @@
 /** Takes over the wills of a recovery once their wait is over (docs/protocol/recovery.md). */
-import { cryptoReady, type SigningKey } from '@wardkeep/crypto/internal';
+import { type SigningKey } from '@wardkeep/crypto/internal';
 import { buildWillOwnerKey, statementIdField } from '@wardkeep/protocol/internal';
 import { federationTime } from '../../core/clock-correction.js';
 import { acrossEpochs } from '../../core/across-epochs.js';
@@ -14,6 +14,7 @@ import {
   type ClientContext,
 } from '../../core/index.js';
 import { submitStatements } from '../../core/submit.js';
+import { beginOperation } from '../../core/spare-time.js';
 import { loadClaim, type OpenedClaim } from '../claim/claim-session.js';
 import { queryClaim } from '../claim/query-claim.js';
 import { prepareOwnerKey, storeWill } from './store-will.js';
@@ -70,7 +71,7 @@ export async function restoreDeletedWill(
 }
 
 async function takeOverDue(context: ClientContext, claimId?: string, undeleted?: string): Promise<ClaimedWill[]> {
-  await cryptoReady();
+  context = await beginOperation(context);
   const { claim, responses, outcomes } = await queryCurrent(context, await loadClaim(context, claimId));
   const { size } = claim.federation.config;
   if (!size.hasRecoverQuorum(responses.keys())) throw quorumError('query-claim', size.recoverThreshold, outcomes);

@@ -1,7 +1,7 @@
 /** Changes a policy only with the owner's consent to what it loosens, replaces or drops. */
-import { cryptoReady } from '@wardkeep/crypto/internal';
 import { parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import { readState, type ClientContext, type GuardianOutcome } from '../../core/index.js';
+import { beginOperation } from '../../core/spare-time.js';
 import { withPendingPolicy } from '../acts/pending-acts.js';
 import { amendPolicy, type PolicyChange } from '../change-policy.js';
 import { requireUndoubted } from '../doubted.js';
@@ -27,7 +27,7 @@ import type { ChangePreview } from './difference.js';
  * @throws InputError NOT_JOINED, NOT_ENROLLED, BACKUP_DELETED, CONDITIONS_UNCONFIRMED; RefusedError OWNER_KEY_REPLACED
  */
 export async function previewPolicyChange(context: ClientContext, change: PolicyChange): Promise<ChangePreview> {
-  await cryptoReady();
+  context = await beginOperation(context);
   const { backupId, paths, plan } = change;
   const { federation, stored, owner } = await openOwnBackup(context, backupId, change.federationId);
   requireUndoubted(stored);
@@ -61,7 +61,7 @@ export async function changePolicyChecked(
   context: ClientContext,
   change: PolicyChange & Consent,
 ): Promise<readonly GuardianOutcome[]> {
-  await cryptoReady();
+  context = await beginOperation(context);
   const { federation, ...own } = await openOwnBackup(context, change.backupId, change.federationId);
   const { consent, paths, plan } = change;
   await saveFormerHeirs(context, own, plan);

@@ -1,5 +1,4 @@
 /** Enrols the version that replaces a backup. */
-import { cryptoReady } from '@wardkeep/crypto/internal';
 import {
   asksNamed,
   LIMITS,
@@ -9,6 +8,7 @@ import {
   type Plan,
 } from '@wardkeep/protocol/internal';
 import { InputError, openFederation, readState, type ClientContext, type StoredBackup } from '../../core/index.js';
+import { beginOperation } from '../../core/spare-time.js';
 import { findActs, withPendingPolicy } from '../acts/pending-acts.js';
 import { requireUndoubted } from '../doubted.js';
 import { requireChosen } from '../health/open-choice.js';
@@ -46,7 +46,7 @@ export async function commitRenewal(
   request: NewVersionRequest,
   source: 'newest' | 'stored' = 'newest',
 ): Promise<EnrolmentResult> {
-  await cryptoReady();
+  context = await beginOperation(context);
   const federation = await openFederation(context, request.federationId);
   const state = await readState(context);
   const { federationId } = federation;

@@ -16,6 +16,7 @@ import {
   type StoredBackup,
 } from '../../core/index.js';
 import { oneSavingAtATime } from '../../core/one-at-a-time.js';
+import { beginOperation } from '../../core/spare-time.js';
 import { findActs, withPendingPolicy } from '../acts/pending-acts.js';
 import { changeOtherItems, type OtherItemsReached } from '../change-contact-for-owner.js';
 import { requireUndoubted } from '../doubted.js';
@@ -69,6 +70,7 @@ export interface RenewalResult extends EnrolmentResult {
  * @throws ProtocolError as `normalizeIdentity` and `normalizeMemorable`
  */
 export async function previewRenewal(context: ClientContext, request: RenewRequest): Promise<ChangePreview> {
+  context = await beginOperation(context);
   const renewal = await prepareRenewal(context, request);
   const differences = await compareRenewal(context, renewal);
   return previewOf(differences, renewal.consentFor(replacesMemorable(differences)));
@@ -102,6 +104,7 @@ async function renewWithConsent(
   context: ClientContext,
   { consent, ...request }: RenewRequest & Consent,
 ): Promise<RenewalResult> {
+  context = await beginOperation(context);
   const renewal = await prepareRenewal(context, request);
   const isNewMemorable = await requireConsent(context, renewal, consent);
   const { stored, old, policy } = renewal;

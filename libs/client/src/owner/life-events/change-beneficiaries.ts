@@ -1,5 +1,4 @@
 /** Adds, removes or replaces the beneficiaries of a backup, and keeps its other conditions. */
-import { cryptoReady } from '@wardkeep/crypto/internal';
 import {
   asksNamed,
   EMPTY_PLAN,
@@ -23,6 +22,7 @@ import { beneficiariesOf, beneficiaryEffects, type BeneficiaryEffects, type Left
 import { fetchItem, fetchOtherItems, readUnfinishedItems } from './left-items.js';
 import { isAmong } from './same-person.js';
 import { federationTime } from '../../core/clock-correction.js';
+import { beginOperation } from '../../core/spare-time.js';
 
 /** Input to {@link previewBeneficiaryChange}. */
 export interface BeneficiaryChange {
@@ -77,7 +77,7 @@ export async function previewAmong(
   request: BeneficiaryChange,
   listOthers: (own: StoredBackup) => Promise<readonly LeftItem[]>,
 ): Promise<BeneficiaryPreview> {
-  await cryptoReady();
+  context = await beginOperation(context);
   const { backupId, add: asked = [], remove = [] } = request;
   if (asked.length + remove.length === 0) throw invalid('name someone to add or remove');
   const { stored, owner } = await openOwnBackup(context, backupId, request.federationId);

@@ -1,5 +1,4 @@
 /** Leaves an existing backup to someone. Heirs need keys of their own, so this is part of a renewal. */
-import { cryptoReady } from '@wardkeep/crypto/internal';
 import {
   DEFAULT_INHERITANCE,
   EMPTY_PLAN,
@@ -8,6 +7,7 @@ import {
   type Plan,
 } from '@wardkeep/protocol/internal';
 import { InputError, type ClientContext } from '../../core/index.js';
+import { beginOperation } from '../../core/spare-time.js';
 import type { InheritanceToEnrol } from '../enrolment/seal-version.js';
 import { nameExecutors, type ExecutorInput } from '../name-executors.js';
 import { openOwnBackup } from '../owner-statement.js';
@@ -55,7 +55,7 @@ export async function prepareInheritance(
   context: ClientContext,
   request: InheritanceRequest,
 ): Promise<PreparedInheritance> {
-  await cryptoReady();
+  context = await beginOperation(context);
   const { beneficiaries, phrase } = request;
   const now = context.clock.now();
   const people = beneficiaries.map(({ identity }) => identity);

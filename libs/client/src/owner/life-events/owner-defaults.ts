@@ -1,7 +1,7 @@
 /** Derives a new item's label and warning address from the earlier items. */
-import { cryptoReady } from '@wardkeep/crypto/internal';
 import { findMailAddress, findOwnerMail } from '@wardkeep/protocol/internal';
 import { openFederation, readState, type ClientContext } from '../../core/index.js';
+import { beginOperation } from '../../core/spare-time.js';
 import { isDoubted } from '../doubted.js';
 import type { EnrolRequest } from '../enrol.js';
 import { fetchPolicy } from '../fetch-policy.js';
@@ -35,7 +35,7 @@ export type OwnerDefaults = Pick<EnrolRequest, 'label' | 'remembersName' | 'mail
  * @throws InputError NOT_JOINED
  */
 export async function ownerDefaults(context: ClientContext, request: OwnerDefaultsRequest): Promise<OwnerDefaults> {
-  await cryptoReady();
+  context = await beginOperation(context);
   const { federationId } = await openFederation(context, request.federationId);
   const state = await readState(context);
   const items = state.backups.filter((item) => item.federationId === federationId);
