@@ -55,6 +55,7 @@ const FORMS: { [Type in WalletNotice['type']]: Partial<WalletNotice & { type: Ty
   'put-off': each('cause', 'claim', 'death-notice', 'act-pending', 'too-soon', 'unreachable'),
   unhealthy: [
     health,
+    { ...health, slow: health.guardians - health.healthy },
     { ...health, isRecoverable: false },
     { ...health, isLost: true },
     { ...health, isLost: true, olderVersion: 1 },

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 impl Client {
     /// Finishes pending work, runs a check-up, and returns what the user must be shown, most urgent first. Call it
     /// whenever the app starts or returns to the foreground: a claim may wait only days, so a check-up is always
-    /// due. Do not block the app on it, because silent guardians take a while to time out.
+    /// due. Do not block the app on it, because it takes a while to time out if too few guardians respond.
     ///
     /// It also updates a backup that is locked by a name, at most once a week, and never during a claim or a death
     /// notice. That is signed as unattended, and is no sign of life.
@@ -21,6 +21,20 @@ impl Client {
     /// - [`ErrorCode::StateUnsupported`]: The device state was written by a newer version.
     pub async fn check_wallets(&self, wallets: &[FedimintWallet]) -> Result<Vec<WalletNotice>, Error> {
         self.call("checkWallets", (wallets,)).await
+    }
+
+    /// As `check_wallets`, but waits for every guardian until he responds or times out, which takes up to 45
+    /// seconds for each request. Call it in the background after a notice `unhealthy` with `slow`, and show its
+    /// notices instead.
+    ///
+    /// # Errors
+    ///
+    /// Besides [those of every call](Client#errors), these are likely:
+    ///
+    /// - [`ErrorCode::StateMalformed`]: The stored or exported device state cannot be parsed.
+    /// - [`ErrorCode::StateUnsupported`]: The device state was written by a newer version.
+    pub async fn check_wallets_fully(&self, wallets: &[FedimintWallet]) -> Result<Vec<WalletNotice>, Error> {
+        self.call("checkWalletsFully", (wallets,)).await
     }
 }
 
@@ -440,6 +454,9 @@ pub enum WalletNotice {
         /// With `is_lost`: this earlier version opens instead, with the secrets, words and heirs of its time.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         older_version: Option<u64>,
+        /// How many of the others were only slow, and may well hold theirs. `check_wallets_fully` waits for them.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        slow: Option<u64>,
         /// The position of the wallet among those given to `check_wallets`.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         wallet: Option<usize>,

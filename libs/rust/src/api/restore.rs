@@ -37,6 +37,20 @@ impl Client {
         self.call("restoreWallet", (request,)).await
     }
 
+    /// Resolves once it is worth calling `claim_status`, `join_status` or `restore_wallet` again: a guardian
+    /// reports a change, a wait is over, or the last status is half an hour old. It asks one guardian at a time,
+    /// every 5 seconds at first and once a minute later on, which costs less than 0.5 MB an hour. Abort it while
+    /// the app is hidden, and fetch the status when the user returns.
+    ///
+    /// # Errors
+    ///
+    /// Besides [those of every call](Client#errors), these are likely:
+    ///
+    /// - [`ErrorCode::NotClaimed`]: The device has no such claim.
+    pub async fn wait_for_claim_news(&self, claim_id: &str) -> Result<(), Error> {
+        self.call("waitForClaimNews", (claim_id,)).await
+    }
+
     /// Lists other ways in which the owner may have typed her name: on another Arabic-script keyboard, or with
     /// other spaces around a full stop. Each needs its own recovery claim, or a place among an heir's
     /// `other_names`.
