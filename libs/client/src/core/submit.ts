@@ -15,9 +15,14 @@ type SubmittedStatement = Exclude<SubmittedEntry, string> | { readonly text: str
 interface SubmitOptions {
   /** Number of guardians that must accept. A function, because the config may change during the call. */
   readonly need: (size: FederationSize) => number;
+  /** Number of guardians that the next step needs to have it. They get a second longer, whatever the operation can spare. */
+  readonly wanted?: ((size: FederationSize) => number) | undefined;
   /** Called before the error is thrown, if the guardians' refusals prove that the statement takes no effect. */
   readonly onNotDone?: (() => void) | undefined;
 }
+
+/** Covers a node's own wait for a hanging peer. */
+const GRACE_MS = 1000;
 
 /**
  * Sends signed statements to every guardian. Guardians replicate statements, so one that is offline gets them later.
@@ -43,6 +48,11 @@ export async function submitStatements(
     hasSeenLaterEpoch = false;
     isNotDone = false;
     const need = options.need(config.size);
+    const wanted = options.wanted?.(config.size);
+    const longer = wanted !== undefined && {
+      isEnough: ({ length }: readonly unknown[]) => length >= wanted,
+      graceMs: GRACE_MS,
+    };
     const voiding = new Set<number>();
     const collected = await collect<string>(
       context,
@@ -58,12 +68,12 @@ export async function submitStatements(
           retryAfter: last?.retryAfter,
         });
       },
-      { step: 'carry', need, hearsOthers: true },
+      { step: 'carry', need, hearsOthers: true, ...longer },
     );
     isNotDone = isProvenNotDone(collected.outcomes, config.size);
-    if (!collected.enough) throw quorumError('carry', need, collected.outcomes);
+    if (collected.ok.length < need) throw quorumError('carry', need, collected.outcomes);
     const valid = collected.ok.filter(({ index }) => !voiding.has(index));
-    return { ...collected, isVoid: voiding.size >= config.size.recoverThreshold || valid.length < need };
+    return { ...collected, enough: true, isVoid: voiding.size >= config.size.recoverThreshold || valid.length < need };
   };
   return acrossEpochs(
     context,

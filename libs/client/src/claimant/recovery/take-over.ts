@@ -218,6 +218,8 @@ async function installOwnerKey(
   const { outcomes } = await withProgress(context, 'install-owner-key', () =>
     submitStatements(context, federation, [...releases, statement], {
       need: ({ recoverThreshold }) => recoverThreshold,
+      // A guardian refuses the renewal until he has accepted the new key.
+      wanted: wanted.afterwards === 'rotate' ? ({ minReceipts }) => minReceipts : undefined,
     }),
   );
   const key = parseEnvelopeOf(statement, 'owner-key').body.newOwnerKey;
