@@ -10,6 +10,7 @@ const PEER_TIMEOUT_MS = 10_000;
 export class Line {
   /** The bodies of requests and responses. */
   bytes = 0;
+  responseHeaderBytes = 0;
   requests = 0;
   /** Requests that are neither answered nor given up. Each would keep a process alive. */
   open = 0;
@@ -49,6 +50,7 @@ export class Line {
     const response = guardian.isUp ? await guardian.serve('public', { method, path: pathname, body: sent }) : null;
     if (response === null) throw new TransportError('failed');
     this.requests++;
+    this.responseHeaderBytes += response.headerBytes ?? 0;
     this.bytes += (sent?.bytes.length ?? 0) + encodeBodyWhole(response.body).bytes.length;
     return response;
   }

@@ -17,6 +17,8 @@ export interface Response {
   // eslint-disable-next-line @typescript-eslint/no-explicit-any -- a wrong guess fails the life
   readonly body: any;
   readonly bytes: Buffer;
+  /** Of the status line and the headers; missing if no node has sent it. */
+  readonly headerBytes?: number;
   readonly retryAfterMs: number | undefined;
 }
 
@@ -65,5 +67,7 @@ function read(response: ServerResponse, bytes: Buffer): Response {
   const body = type === FRAME_TYPE ? decodeFrame(bytes) : /json/.test(type) ? JSON.parse(bytes.toString()) : undefined;
   const retryAfter = response.getHeader('retry-after');
   const retryAfterMs = retryAfter === undefined ? undefined : Number(retryAfter) * 1000;
-  return { status: response.statusCode, body, bytes, retryAfterMs };
+  // Only this field has the headers that Node.js adds itself.
+  const headerBytes = (Reflect.get(response, '_header') as string).length;
+  return { status: response.statusCode, body, bytes, headerBytes, retryAfterMs };
 }

@@ -19,6 +19,7 @@ export const { Clock } = await load('platform/clock/clock');
 export const { createLog } = await load('platform/logging/logger');
 export const { migrate } = await load('platform/database/migrations');
 export const { Database } = await load('platform/database/database');
+export const { SqliteConnection } = await load('platform/database/sqlite-connection');
 export const { tagRequest } = await load('platform/http/request-context');
 export const { overloaded } = await load('platform/http/request-queue');
 export const { encodeProblem } = await load('platform/http/problem.filter');
