@@ -85,6 +85,7 @@ export async function fetchConditions(
       const policiesOf = { backupId, kem: buildKemOffer(keys, context.rng) };
       const { response, body, isFresh } = await requestHealth(context, federation, owner, guardian, options, {
         policiesOf,
+        only: backupId,
       });
       items.add(guardian.index, { health: body, response });
       return isFresh ? (recoveredEntryOf(response, backupId)?.policies ?? []) : [];

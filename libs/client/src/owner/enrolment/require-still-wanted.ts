@@ -43,12 +43,15 @@ export async function requireStillWanted(
   const state = await readState(context);
   if (state.backups.every(({ ownerKey }) => ownerKey !== pending.ownerKey)) return;
   const owner = getOwnerKey(state, pending);
+  // Her other items bear only on a version that has heirs.
+  const hasHeirs = parseEnvelopeOf(pending.policy, 'policy').body.paths.inheritance !== undefined;
+  const asked = hasHeirs ? {} : ({ only: 'claims' } as const);
   const need = federation.config.size.approvalThreshold;
   const { ok, outcomes, enough } = await collect(
     context,
     federation.guardians,
     async (guardian, options) =>
-      isOvertaken(pending, state, (await requestHealth(context, federation, owner, guardian, options)).response),
+      isOvertaken(pending, state, (await requestHealth(context, federation, owner, guardian, options, asked)).response),
     { step: 'check-up', need },
   );
   if (!enough) throw quorumError('check-up', need, outcomes);

@@ -4,7 +4,7 @@ import { openFederation, readState, type ClientContext } from '../../core/index.
 import { beginOperation } from '../../core/spare-time.js';
 import { isDoubted } from '../doubted.js';
 import type { EnrolRequest } from '../enrol.js';
-import { fetchPolicy } from '../fetch-policy.js';
+import { fetchPolicyWith } from '../fetch-policy.js';
 import { finishesByItself } from '../finish-enrolments.js';
 import { hasSideKey } from '../owner-key.js';
 import { distinctLabel } from '../secret-label.js';
@@ -52,7 +52,7 @@ export async function ownerDefaults(context: ClientContext, request: OwnerDefaul
   if (given !== null) return always;
   const own = items.filter((item) => !hasSideKey(state, item) && !isDoubted(item));
   for (const { backupId } of itemsOfPerson(own, storedIdentityOf(state, request.identity), now)) {
-    const { plan, hasConditionsToChoose } = await fetchPolicy(context, backupId, federationId);
+    const { plan, hasConditionsToChoose } = await fetchPolicyWith(context, { backupId, federationId }, { withPending: false });
     const mail = plan === null || hasConditionsToChoose ? null : findOwnerMail(plan);
     if (mail !== null) return { ...always, mail, language: request.language ?? plan?.owner.language };
   }
