@@ -80,9 +80,10 @@ export class Collector {
 
   /** Has q guardians do the same with the case. */
   async atGuardians(method: string, path: string, body?: object): Promise<void> {
-    for (const guardian of this.federation.guardians.slice(0, this.federation.size.q))
+    for (const guardian of this.federation.guardians.slice(0, this.federation.size.q)) {
       await guardian.operate(method, `/cases/${this.claimId}${path}`, body);
-    await settle();
+      await settle();
+    }
   }
 
   approve({ isHeir = false } = {}): Promise<void> {

@@ -12,6 +12,8 @@ export interface Operation {
 
 const PASSPHRASE = 'seven herons cross the grey river at dawn';
 
+const MAX_GROUNDS = 8;
+
 const emptyDevice = ({ line }: Collector) => line.deviceWith(null);
 
 async function claimAndWait(owner: Collector): Promise<void> {
@@ -148,7 +150,16 @@ export const BY_NAME: readonly Operation[] = [
   },
   {
     name: 'take over without a renewal',
-    before: (owner) => owner.wait(8),
+    // A backup that is matched only on her address is doubted, and never opened unasked.
+    async before(owner) {
+      await client.withdrawClaim(owner.claimant);
+      await owner.openClaim();
+      await owner.approve();
+      const grounds = owner.backupIds.map((backupId) => ({ kind: 'member', backupId }));
+      while (grounds.length > 0)
+        await owner.atGuardians('POST', '/backup-match', { grounds: grounds.splice(0, MAX_GROUNDS), lostAt: null });
+      await owner.wait(8);
+    },
     run: async (owner) => owner.expectAll(await restoreAll(owner, { afterwards: 'install' })),
   },
   { name: 'check-up after a take-over', run: ({ claimant }) => client.checkUp(claimant) },

@@ -53,16 +53,20 @@ export class EstateReleasesService {
     if (itemOf.size === 0) return [];
     const rows = await this.statements.list(this.db, { manifest_id: [...itemOf.keys()] }, RELEASE_TYPES);
     const releases = releasesIn(rows.map(stepOf), membership, this.federation.self(membership).index);
-    const claims = await together(releases.map(({ claimId }) => this.claims.find(this.db, claimId)));
+    const claimIds = [...new Set(releases.map(({ claimId }) => claimId))];
+    const claims = await together(claimIds.map((claimId) => this.claims.find(this.db, claimId)));
+    const claimOf = (claimId: string) => claims[claimIds.indexOf(claimId)] ?? null;
     const lastDay = findLastDay({ claimId: claim.claim_id, ballots });
     return releases
-      .map((each, place) => ({ ...each, backupId: itemOf.get(each.manifestId) ?? '', claim: claims[place] ?? null }))
+      .map((each) => ({ ...each, backupId: itemOf.get(each.manifestId) ?? '', claim: claimOf(each.claimId) }))
       .filter((each) => each.claim?.kind === 'inheritance' || (lastDay !== null && each.at >= lastDay));
   }
 
   /** Adds to a status when each of the reader's items first went to another claim. */
   async addTo(progress: readonly HeirsBackup[], snapshot: ClaimSnapshot, sessionKey: string): Promise<HeirsBackup[]> {
-    const followed = versionsOfHeir(snapshot, sessionKey).filter((each) => mayFollowReleases(each, snapshot.state));
+    const shown = snapshot.backups.filter((each) => progress.some(({ backupId }) => backupId === each.backupId));
+    const own = versionsOfHeir({ ...snapshot, backups: shown }, sessionKey);
+    const followed = own.filter((each) => mayFollowReleases(each, snapshot.state));
     const releases = await this.list(snapshot, followed);
     const toOthers = releases.filter(({ claimId, isComplete }) => isComplete && claimId !== snapshot.claim.claim_id);
     return progress.map((item) => {
