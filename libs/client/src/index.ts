@@ -142,14 +142,8 @@ export { veto, vetoFromWarning, type VetoInput, type VetoOutcome } from './owner
 
 // Claimants: an owner on a new device, or the executor who opens an inheritance claim
 export { addEvidence, type AddEvidenceInput } from './claimant/add-evidence.js';
-export {
-  backupStatus,
-  claimStatus,
-  type BackupStatusInput,
-  type ClaimedBackupStatus,
-  type ClaimStatusReport,
-  type VersionReport,
-} from './claimant/claim-status.js';
+export { backupStatus, type BackupStatusInput, type VersionReport } from './claimant/backup-status.js';
+export { claimStatus, type ClaimedBackupStatus, type ClaimStatusReport } from './claimant/claim-status.js';
 export type { ClaimSummary, GuardianDecision } from './claimant/claim/claim-summary.js';
 export type { DocumentStatus, EvidenceReport } from './claimant/claim/documents.js';
 export type { DocumentInput } from './claimant/claim/save-documents.js';

@@ -11,6 +11,7 @@ export * from './check-up/mail-senders.js';
 export * from './check-up/seen-claims.js';
 export * from './check-up/stopped-claims.js';
 export * from './claimant/add-evidence.js';
+export * from './claimant/backup-status.js';
 export * from './claimant/claim-news.js';
 export * from './claimant/claim-status.js';
 export * from './claimant/claim/blocking-rejection.js';

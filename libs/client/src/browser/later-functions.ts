@@ -1,5 +1,6 @@
 /** The operations that the worker loads after it has started, so that a first screen or a veto does not wait for their code. */
 export { addEvidence } from '../claimant/add-evidence.js';
+export { backupStatus } from '../claimant/backup-status.js';
 export { checkClaimNews, waitForClaimNews } from '../claimant/claim-news.js';
 export { finishRecovery } from '../claimant/finish-recovery.js';
 export { openClaim } from '../claimant/open-claim.js';

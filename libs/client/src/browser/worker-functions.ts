@@ -24,7 +24,7 @@ import { deviceOverview } from '../device/views.js';
 
 export { checkWebAssembly } from './support.js';
 export { checkInvite } from '../federation/check-invite.js';
-export { backupStatus, claimStatus } from '../claimant/claim-status.js';
+export { claimStatus } from '../claimant/claim-status.js';
 export { restoreDeletedWill, takeOverWills } from '../claimant/wills/take-over-wills.js';
 export { listUnreachableGuardians } from '../federation/list-unreachable-guardians.js';
 export { changePolicy } from '../owner/change-policy.js';
@@ -77,6 +77,7 @@ export const addEvidence = later('addEvidence');
 export const sendEvidence = later('sendEvidence');
 export const withdrawClaim = later('withdrawClaim');
 export const sendMailCode = later('sendMailCode');
+export const backupStatus = later('backupStatus');
 export const checkClaimNews = later('checkClaimNews');
 export const waitForClaimNews = later('waitForClaimNews');
 export const finishRecovery = later('finishRecovery');

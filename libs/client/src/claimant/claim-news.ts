@@ -9,7 +9,8 @@ import { ResponseMemory } from '../core/response-memory.js';
 import { beginOperation } from '../core/spare-time.js';
 import { buildClaimQuery, loadClaim, type ClaimParticipant } from './claim/claim-session.js';
 import { FIRST_PAUSE_MS, pauseAfter } from './claim/pauses.js';
-import { countWatched, findWatch, saysTheSame, type Watch } from './claim/watch.js';
+import { saysTheSame } from './claim/same-response.js';
+import { countWatched, findWatch, type Watch } from './claim/watch.js';
 
 /** A guardian that was silent before must not hold up the others' turns. */
 const SILENT_TIMEOUT_MS = 3000;

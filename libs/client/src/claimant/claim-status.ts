@@ -41,7 +41,6 @@ import { unreportedVersions } from './claim/unreported-versions.js';
 import { watchStatus } from './claim/watch.js';
 import { confirmTakeOvers } from './recovery/confirm-take-overs.js';
 import { rememberListed } from './recovery/early-stretch.js';
-import { queryBefore } from './recovery/query-wanted.js';
 import { settleWills } from './wills/take-over-wills.js';
 import type { ClaimedWill } from './wills/will-status.js';
 
@@ -71,9 +70,6 @@ export interface ClaimedBackupStatus extends ClaimableVersion {
   /** The unlock method of the claimed path; `name` and `quorum` need no input. Null if the backup lacks that path. */
   readonly unlock: PathHeader['unlock'] | null;
 }
-
-/** One version in the result of {@link backupStatus}. */
-export type VersionReport = Omit<ClaimedBackupStatus, 'isMeant'>;
 
 /** Result of {@link claimStatus}. */
 export interface ClaimStatusReport extends ClaimSummary {
@@ -163,36 +159,8 @@ export async function claimStatus(context: ClientContext, claimId?: string): Pro
   return { ...listed, progress: restoreProgress(state, latest, listed, asked) };
 }
 
-/** Input to {@link backupStatus}. */
-export interface BackupStatusInput {
-  /** Defaults to the newest claim of this device. */
-  readonly claimId?: string | undefined;
-  readonly backupId: string;
-}
-
-/**
- * Asks the guardians about one backup of a claim. It moves the same bytes however many backups there are, and a `recover` of that
- * backup that follows at once does not ask again.
- *
- * @example
- * ```ts
- * const [version] = await backupStatus(context, { backupId });
- * console.log(`${version?.guessesLeft} guesses left`);
- * ```
- * @returns its versions among the `backups` of `claimStatus`; none if the claim does not list it
- * @throws as `claimStatus`
- */
-export async function backupStatus(
-  context: ClientContext,
-  { claimId, backupId }: BackupStatusInput,
-): Promise<readonly VersionReport[]> {
-  context = await beginOperation(context);
-  const claim = await loadClaim(context, claimId);
-  const { current, queried } = await queryAcrossEpochs(context, claim, (each) => queryBefore(context, each, backupId));
-  return buildStatusReport(current, queried).backups.map(({ isMeant: _, ...version }) => version);
-}
-
-function queryAcrossEpochs(
+/** Repeats a query with the new guardians if the epoch has changed. */
+export function queryAcrossEpochs(
   context: ClientContext,
   claim: OpenedClaim,
   query: (claim: OpenedClaim) => Promise<QueriedClaim>,

@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import type { ClaimStatusReport, VersionReport } from './claim-status.js';
+import type { VersionReport } from './backup-status.js';
+import type { ClaimStatusReport } from './claim-status.js';
 import type { Recovered } from './recover.js';
 import { restoreBackups } from './restore-backups.js';
 

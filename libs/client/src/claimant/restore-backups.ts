@@ -1,5 +1,6 @@
 /** Restores all of an owner's backups with one claim. It imports no cryptography, so that a page can run it too. */
-import type { ClaimStatusReport, VersionReport } from './claim-status.js';
+import type { VersionReport } from './backup-status.js';
+import type { ClaimStatusReport } from './claim-status.js';
 import { canSpareGuess } from './claim/spare-guess.js';
 import type { Recovered } from './recover.js';
 

@@ -1,6 +1,7 @@
 /** Opens the backups of a restore, and takes over those of this app. */
 import { backupIdField, mergeFedimintInvites, type BackupSecret } from '@wardkeep/protocol/internal';
-import { backupStatus, claimStatus, type ClaimStatusReport } from '../claimant/claim-status.js';
+import { backupStatus } from '../claimant/backup-status.js';
+import { claimStatus, type ClaimStatusReport } from '../claimant/claim-status.js';
 import { getStoredClaim } from '../claimant/claim/claim-session.js';
 import { recoverReviewed, type Recovered } from '../claimant/recover.js';
 import { restoreBackups, type RestoreBackupsInput } from '../claimant/restore-backups.js';

@@ -22,11 +22,12 @@ import {
   statementIdField,
   timestampField,
 } from '../statements/fields.js';
-import { knownPartsField } from './known-parts.js';
+import { claimPage } from './claim-query.js';
 import { claimedBackup, claimedWill, disputeField, unavailableBackup } from './claimed-items.js';
 
 export * from './check-invite.js';
 export * from './check-up.js';
+export { claimQueryBody, type ClaimPage, type ClaimQueryBody, onlyBackupsField } from './claim-query.js';
 
 /** A message sealed by HPKE, base64url. X-Wing adds 1,088 bytes more than X25519. */
 export const sealedField = base64urlUpTo(4096 + 1088);
@@ -171,30 +172,7 @@ const heirsBackup = z.object({
 });
 export type HeirsBackup = z.infer<typeof heirsBackup>;
 
-/** A place in one node's list for a claim: the rank of an owner key, and the entries to skip from there. */
-const claimPage = z.object({
-  from: z
-    .int()
-    .min(0)
-    .max(2 ** 30),
-  skip: z.int().min(0),
-});
-export type ClaimPage = z.infer<typeof claimPage>;
-
-export const onlyBackupsField = z.array(z.union([base64urlOf(16), base64urlOf(32)])).max(64);
-
-/** POST /v1/claims/query: body is a `claim-query`. Backups are listed only after certificate and delay. */
-export const claimQueryBody = z.object({
-  query: envelopeTextField,
-  kem: kemOffer.optional(),
-  /** The `nextPage` of this node's last response. */
-  page: claimPage.optional(),
-  /** Digests of the parts that the response may replace by references. */
-  known: knownPartsField,
-  /** Limits the response's lists of items to these backups, named by backup id or manifest id, and omits those that are lost. */
-  only: onlyBackupsField.optional(),
-});
-export type ClaimQueryBody = z.infer<typeof claimQueryBody>;
+/** The response to POST /v1/claims/query. */
 export const claimQueryResponse = z.object({
   status: z.enum(CLAIM_STATUSES),
   openedAt: timestampField,

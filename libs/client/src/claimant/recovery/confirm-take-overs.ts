@@ -49,7 +49,9 @@ async function fetchVersion(context: ClientContext, federation: JoinedFederation
     context,
     federation.guardians,
     async (guardian, options) => {
-      const { response, body, isFresh } = await requestHealth(context, federation, owner, guardian, options, { only: pending.backupId });
+      const { response, body, isFresh } = await requestHealth(context, federation, owner, guardian, options, {
+        only: pending.backupId,
+      });
       items.add(guardian.index, { health: body, response });
       return isFresh ? findVersion(response.statements, manifestId, federation) : null;
     },

@@ -52,7 +52,11 @@ export async function ownerDefaults(context: ClientContext, request: OwnerDefaul
   if (given !== null) return always;
   const own = items.filter((item) => !hasSideKey(state, item) && !isDoubted(item));
   for (const { backupId } of itemsOfPerson(own, storedIdentityOf(state, request.identity), now)) {
-    const { plan, hasConditionsToChoose } = await fetchPolicyWith(context, { backupId, federationId }, { withPending: false });
+    const { plan, hasConditionsToChoose } = await fetchPolicyWith(
+      context,
+      { backupId, federationId },
+      { withPending: false },
+    );
     const mail = plan === null || hasConditionsToChoose ? null : findOwnerMail(plan);
     if (mail !== null) return { ...always, mail, language: request.language ?? plan?.owner.language };
   }
