@@ -70,6 +70,7 @@ crate::error::error_codes! {
     DeathUnchecked = "DEATH_UNCHECKED": "No guardian has verified the death by more than a copy of the certificate.",
     DelayNotOver = "DELAY_NOT_OVER": "The backup's delay or waiting period has not ended.",
     DiskFull = "DISK_FULL": "The node has too little free disk space for new work.",
+    DocumentLost = "DOCUMENT_LOST": "A document that waited on the device for its upload is damaged or gone. Add it again.",
     EngineStopped = "ENGINE_STOPPED": "The client was closed, or its engine has failed. Close it, open another, and repeat the call.",
     EnrolmentOutdated = "ENROLMENT_OUTDATED": "An interrupted enrolment cannot be resumed, because the guardians have changed.",
     EpochOver = "EPOCH_OVER": "A statement or request is for an epoch that has ended.",
