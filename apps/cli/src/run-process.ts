@@ -4,8 +4,10 @@ import type { ExitCode } from './command/exit-codes.js';
 import { runCli } from './program.js';
 import type { Terminal } from './terminal/terminal.js';
 
+const LINGER_MS = 250;
+
 /** Runs a command as the work of this whole process, whose signals interrupt it. */
-export function runProcess(argv: readonly string[], terminal: Terminal): Promise<ExitCode> {
+export async function runProcess(argv: readonly string[], terminal: Terminal): Promise<ExitCode> {
   setDefaultAutoSelectFamilyAttemptTimeout(ADDRESS_ATTEMPT_MS);
 
   const interruption = new AbortController();
@@ -15,5 +17,10 @@ export function runProcess(argv: readonly string[], terminal: Terminal): Promise
   // On a closed terminal, stop a foreground node, which would otherwise treat SIGHUP as a reload.
   process.once('SIGHUP', () => interruption.abort());
 
-  return runCli(argv, terminal, interruption.signal);
+  const code = await runCli(argv, terminal, interruption.signal);
+  // An aborted `fetch` goes on connecting to a hanging guardian, which would keep the process for ten seconds.
+  setInterval(() => {
+    if (process.stdout.writableLength + process.stderr.writableLength === 0) process.exit(code);
+  }, LINGER_MS).unref();
+  return code;
 }
