@@ -1,4 +1,4 @@
-import { type CheckUpResult, type Exposure, isInOtherEpoch, isSlow, type PendingAct } from '@wardkeep/client/internal';
+import { type CheckUpResult, type Exposure, isInOtherEpoch, type PendingAct } from '@wardkeep/client/internal';
 import { isClosedStatus, verificationWords } from '@wardkeep/protocol/internal';
 import { CliError } from '../command/cli-error.js';
 import { formatTime } from '../terminal/time.js';
@@ -8,7 +8,7 @@ import { overrideLines } from './overridden.view.js';
 import { pendingActLines } from './pending-acts.view.js';
 import { postQuantumAdvice, postQuantumLines } from './post-quantum.view.js';
 import { type ReleaseDates, whenOf } from './release-date.view.js';
-import { shortageLines } from './shortage.view.js';
+import { shortageLines, slowLines } from './shortage.view.js';
 
 /** Whether a veto would change nothing for this backup. */
 const isOver = (status: string): boolean => isClosedStatus(status) || status === 'released';
@@ -78,15 +78,6 @@ export function checkUpLines(
     ...(moved === null ? [] : moveLines(moved)),
     ...(moved !== null && needsNothing ? ['The current guardians hold your backup; you need not do anything.'] : []),
     ...lines.map((line) => (typeof line === 'string' ? line : line.calm)),
-  ];
-}
-
-function slowLines(guardians: CheckUpView['guardians']): string[] {
-  const slow = [...new Set(guardians.filter(isSlow).map(({ index }) => index))];
-  if (slow.length === 0) return [];
-  return [
-    `No answer yet from guardian ${slow.join(', ')}. A claim that the others do not know has not begun its waiting period.`,
-    '  To wait for every answer: wardkeep check-up --wait',
   ];
 }
 

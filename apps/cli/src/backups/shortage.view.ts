@@ -1,4 +1,4 @@
-import type { BackupHealth } from '@wardkeep/client/internal';
+import { type BackupHealth, type GuardianOutcome, isSlow } from '@wardkeep/client/internal';
 import { CliError } from '../command/cli-error.js';
 import { NO_SPARE } from './no-spare.js';
 
@@ -43,5 +43,15 @@ export function shortageLines(holding: Holding): string[] {
     ...(underHeld
       ? ['  If this lasts, ask your guardians to repair it or to replace that guardian. If all respond: wardkeep renew']
       : []),
+  ];
+}
+
+/** What it means that the check-up has ended without some guardians. */
+export function slowLines(guardians: readonly GuardianOutcome[]): string[] {
+  const slow = [...new Set(guardians.filter(isSlow).map(({ index }) => index))];
+  if (slow.length === 0) return [];
+  return [
+    `No answer yet from guardian ${slow.join(', ')}. A claim that the others do not know has not begun its waiting period.`,
+    '  To wait for every answer: wardkeep check-up --wait',
   ];
 }

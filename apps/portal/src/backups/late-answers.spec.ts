@@ -18,7 +18,7 @@ function openPage() {
   const late: ((result: CheckUpResult) => void)[] = [];
   const fully = () => new Promise<CheckUpResult>((resolve) => void late.push(resolve));
   const checkUp = (result: CheckUpResult) =>
-    queries.fetchQuery({
+    queries.query({
       queryKey,
       queryFn: () => checkUpInStages(queries, queryKey, { quickly: async () => result, fully }),
     });

@@ -19,7 +19,8 @@ export async function checkUpInStages(queries: QueryClient, key: QueryKey, stage
     if (!signal.aborted) queries.setQueryData<CheckUpResult>(key, (shown) => shown && keepWarnings(shown, whole));
     return null;
   };
+  // If this is cancelled or fails, the page goes on saying who has not answered, and the next check-up asks again.
   if (found.outcomes.some(({ outcome }) => outcome === 'skipped'))
-    void queries.prefetchQuery({ queryKey, queryFn, staleTime: 0, gcTime: 0 });
+    queries.query({ queryKey, queryFn, staleTime: 0, gcTime: 0 }).catch(() => null);
   return keepWarnings(queries.getQueryData<CheckUpResult>(key), found);
 }

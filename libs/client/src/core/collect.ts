@@ -251,7 +251,10 @@ class FanOut<T> {
     const { hearsOthers = false, need, graceMs, firstWave } = this.#options;
     const outcomes = [...this.#outcomes.values()];
     const [ok, isEnough] = [okOf(outcomes), this.#isEnough()];
-    if (isEnough && !(typeof hearsOthers === 'boolean' ? hearsOthers : hearsOthers(ok))) return this.#finish();
+    if (isEnough && !(typeof hearsOthers === 'boolean' ? hearsOthers : hearsOthers(ok))) {
+      this.#finish();
+      return;
+    }
     if (graceMs !== undefined && kind === 'ok' && ok.length === need) this.#finishAfter(graceMs);
     const couldEnd = isEnough || isLost(outcomes, this.#guardians);
     if (couldEnd) while (this.#unasked.length > 0) this.#askNext();

@@ -1,5 +1,5 @@
 /** Has a guardian mail a confirmation code to the owner. */
-import { type Rng } from '@wardkeep/crypto/internal';
+import type { Rng } from '@wardkeep/crypto/internal';
 import {
   EMPTY_PLAN,
   findOwnerMail,

@@ -1,5 +1,5 @@
 /** Takes over the wills of a recovery once their wait is over (docs/protocol/recovery.md). */
-import { type SigningKey } from '@wardkeep/crypto/internal';
+import type { SigningKey } from '@wardkeep/crypto/internal';
 import { buildWillOwnerKey, statementIdField } from '@wardkeep/protocol/internal';
 import { federationTime } from '../../core/clock-correction.js';
 import { acrossEpochs } from '../../core/across-epochs.js';
