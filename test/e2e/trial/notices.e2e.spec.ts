@@ -124,7 +124,7 @@ it('reaches those of a restore, a week later', async () => {
   expect((await trial.skipWait()).now - now).toBeGreaterThan(7 * DAY - 60_000);
   expect(await client.restoreWallet(device, { app })).toMatchObject({ status: 'restored', wallets: [wallet] });
   await expectNotices(device, []);
-  await expectNotices(owner.phone, ['taken-over', 'released']);
+  await expectNotices(owner.phone, ['taken-over']);
 });
 
 it('reaches a doubted seed, and a rejected claim', async () => {
@@ -161,7 +161,7 @@ it('reaches those of too few guardians', async () => {
   await client.recover(device, { memorable, afterwards: 'nothing' });
   const { claimId } = await newClaim(claimed);
   await without([2, 3], async () => {
-    await expectNotices(opened.phone, ['claim', 'may-be-opened', 'unchecked']);
+    await expectNotices(opened.phone, ['may-be-opened', 'unchecked']);
     await expect(client.veto(claimed.phone, { ...claimed, claimId })).rejects.toMatchObject(TOO_FEW);
     await expectNotices(claimed.phone, ['veto-pending', 'unchecked']);
     await expect(client.deleteBackup(leaving.phone, leaving.backupId)).rejects.toMatchObject(TOO_FEW);
@@ -176,30 +176,42 @@ async function leaveTo(phone: client.ClientContext, heir: ReturnType<typeof newI
   return { plan, policy: { ...DEFAULT_INHERITANCE, executors: named } };
 }
 
-async function newOwnerWithHeir() {
-  const [phone, request, heir] = [newDevice(), firstRequest('sentence'), newIdentity()];
+async function newOwnerWithHeir(lock: 'name' | 'sentence') {
+  const [phone, request, heir] = [newDevice(), firstRequest(lock), newIdentity()];
   await client.join(phone, trial.invite);
   const { plan, policy } = await leaveTo(phone, heir);
   const done = await client.protectWallet(phone, { ...request, plan, inheritance: { phrase: null, policy } });
   return { phone, identity: request.identity, heir, ...done };
 }
 
-it('reaches a death notice, and lets an heir inherit', async () => {
-  const { phone, identity, heir } = await newOwnerWithHeir();
-  await trial.skip(DAY);
-  await trial.reportDeath(identity);
-  await expectNotices(phone, ['death-notice']);
+async function readyHeir(identity: ReturnType<typeof newIdentity>, heir: ReturnType<typeof newIdentity>) {
   const device = newDevice();
   await client.join(device, trial.invite);
   const { claimId } = await client.openClaim(device, { identity, heir: { identity: heir } });
   await trial.approve({ claimId });
   await trial.match({ claimId });
   await trial.skipWait();
-  expect((await client.recover(device, {})).secrets).toHaveLength(1);
+  return device;
+}
+
+it('reaches a death notice, and lets an heir inherit', async () => {
+  const { phone, identity, heir } = await newOwnerWithHeir('name');
+  await trial.skip(DAY);
+  await trial.reportDeath(identity);
+  await expectNotices(phone, ['death-notice']);
+  expect((await client.recover(await readyHeir(identity, heir), {})).secrets).toHaveLength(1);
+});
+
+it('lets anyone with the phrase inherit, if she named nobody', async () => {
+  const [request, phrase] = [firstRequest('sentence'), 'a red kite over Chur'];
+  await client.protectWallet(newDevice(), { ...request, inheritance: { phrase } });
+  await trial.skip(DAY);
+  const device = await readyHeir(request.identity, newIdentity());
+  expect((await client.recover(device, { memorable: phrase })).secrets).toHaveLength(1);
 });
 
 it('reaches those of a stolen phone', async () => {
-  const owner = await newOwnerWithHeir();
+  const owner = await newOwnerWithHeir('sentence');
   const { phone, backupId } = owner;
   const { now: since } = await trial.skip(2 * DAY);
   await trial.skip(DAY);
@@ -211,7 +223,7 @@ it('reaches those of a stolen phone', async () => {
   await expectNotices(phone, ['claim', 'overridden']);
   await trial.skip(8 * DAY);
   await client.restoreWallet(device, { app, memorable });
-  await expectNotices(device, ['choose-conditions', 'heirs-blocked']);
+  await expectNotices(device, ['choose-conditions', 'heirs-blocked', 'outdated']);
 });
 
 it('reaches those of a fire', async () => {
@@ -222,9 +234,10 @@ it('reaches those of a fire', async () => {
   await trial.restoreCopies();
   await expectNotices(leaving.phone, ['forgotten'], []);
   expect(await expectNotices(late.phone, ['unhealthy'])).toMatchObject([{ isLost: true }]);
-  const { device } = await newClaim(waiting);
+  const { device, claimId } = await newClaim(waiting);
   expect(await client.restoreWallet(device, { app })).toHaveProperty('awaitedGuardians');
   await trial.restartWaits();
+  await trial.approve({ claimId });
   await trial.skipWait();
   expect(await client.restoreWallet(device, { app, memorable })).toMatchObject({ status: 'restored' });
 });

@@ -99,7 +99,7 @@ export async function approve(
 
 /** Confirms that the claimants are the people whom the deceased has named. If she named nobody, the claimant will do. */
 export async function matchHeirs(node: DevNode, { claimId, heirs, backups }: CaseView): Promise<void> {
-  if (heirs === null || heirs.matches.some(({ name }) => name === node.plan.name)) return;
+  if (heirs === null || heirs.matches.some(({ name, counts }) => counts && name === node.plan.name)) return;
   const matched = backups.flatMap(({ backupId, heirs: terms }) => {
     if (terms === null) return [];
     const persons = terms.named.flatMap(({ sameAs, digest }) =>

@@ -92,7 +92,7 @@ export interface TrialCalls {
   saveCopies(): Promise<TrialStatus>;
   /** A fire: every guardian is restored from the last `saveCopies`, and forgets what followed. */
   restoreCopies(): Promise<TrialStatus>;
-  /** Restored guardians restart all waits. Until then no claim has a date. */
+  /** Restored guardians restart all waits. Until then no claim has a date, and afterwards open ones need new approvals. */
   restartWaits(): Promise<TrialStatus>;
 }
 
