@@ -43,6 +43,15 @@ function variables(): string[][] {
     sourcesOf(folder, /process\.env\./)
       .flatMap((file) => findNodes(file, ts.isPropertyAccessExpression))
       .filter(({ expression }) => expression.getText() === 'process.env')
+      // A variable that is extended is read and assigned in one statement, and gets one row.
+      .filter(
+        (use) =>
+          !(
+            ts.isBinaryExpression(use.parent) &&
+            use.parent.left === use &&
+            use.parent.operatorToken.kind === ts.SyntaxKind.EqualsToken
+          ),
+      )
       .map((use) => {
         const name = use.name.text;
         const description = nearestCommentOf(use).split(`${name}: `)[1] ?? '';

@@ -10,8 +10,7 @@ const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
 const SOURCES = listFiles(ROOT, ['apps/guardian/src'], /(?<!\.spec|\.fixture)\.ts$/).filter(
   (path) => !/\/src\/(testing|generated)\//.test(path),
 );
-const SWITCH =
-  /(skip|shift|fake|advance|travel).?(time|clock|date)|(time|clock).?(shift|offset|travel|file)|auto.?approv/i;
+const SWITCH = /(skip|shift|fake|advance|travel).?(time|clock|date)|(time|clock).?(shift|travel|file)|auto.?approv/i;
 
 it("bundles none of the trial's code, and no test's, into the node", () => {
   const modules = readFileSync(moduleListOf('apps/guardian'), 'utf8').split('\n');

@@ -101,11 +101,12 @@ export async function approve(
 export async function matchHeirs(node: DevNode, { claimId, heirs, backups }: CaseView): Promise<void> {
   if (heirs === null || heirs.matches.some(({ name, counts }) => counts && name === node.plan.name)) return;
   const matched = backups.flatMap(({ backupId, heirs: terms }) => {
-    if (terms === null) return [];
-    const persons = terms.named.flatMap(({ sameAs, digest }) =>
+    if (terms === null || terms.namesNobody === true) return [];
+    const named = terms.named.length > 0 ? terms.named : [{ sameAs: claimId, digest: null }];
+    const persons = named.flatMap(({ sameAs, digest }) =>
       sameAs === null ? [] : { personId: sameAs, executorDigest: digest },
     );
-    return persons.length === 0 && terms.named.length > 0 ? [] : [[backupId, { backupId, persons }] as const];
+    return persons.length === 0 ? [] : [[backupId, { backupId, persons }] as const];
   });
   if (matched.length === 0) return;
   const seen = (['death', 'identity'] as const).map((kind) => ({ kind, digest: null }));

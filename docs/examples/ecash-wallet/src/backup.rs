@@ -218,7 +218,7 @@ impl Backup {
 
 /// Puts what she should read above an error of Wardkeep's. Its code and message follow as the cause.
 pub fn explained(error: anyhow::Error) -> anyhow::Error {
-    match error.downcast_ref().map(|own| describe_error(own, &WordingOptions::default())) {
+    match error.downcast_ref::<Error>().map(|own| describe_error(own, &WordingOptions::default())) {
         Some(Ok(wording)) => error.context(wording),
         _ => error,
     }
