@@ -1,5 +1,7 @@
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import type * as clientLibrary from '@wardkeep/client/internal';
+import type * as cryptoLibrary from '@wardkeep/crypto/internal';
 import { guardianOf } from '../../compatibility/programs.js';
 import { type Library, Person } from '../enrolment/person.js';
 import { BenchFederation } from '../federation/bench-federation.js';
@@ -7,8 +9,8 @@ import { finishFirstScrub } from '../frame/first-scrub.js';
 
 const GUARDIANS = 5;
 
-type Client = typeof import('@wardkeep/client/internal');
-type Crypto = typeof import('@wardkeep/crypto/internal');
+type Client = typeof clientLibrary;
+type Crypto = typeof cryptoLibrary;
 
 /** A 3-of-5 federation and its client library, both from one built checkout. */
 export class RunningRelease {

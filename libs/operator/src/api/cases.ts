@@ -8,7 +8,6 @@ import {
   OTHER_PERSON_FINDINGS,
   pathField,
   type ReadonlyView,
-  statementIdField,
   timestampField,
   VOTE_METHODS,
   voteReason,
@@ -24,23 +23,6 @@ import { caseWill } from './case-will.js';
 import { similarMember } from './member-list.js';
 
 const status = z.enum(CLAIM_STATUSES);
-
-/**
- * `live` cases can still be decided, `closed` ones are rejected, vetoed, withdrawn or expired, and `todo` ones wait for
- * this guardian.
- */
-export const CASE_FILTERS = ['live', 'closed', 'all', ...CLAIM_STATUSES, 'todo'] as const;
-
-/** GET /admin/v1/cases, newest first. */
-export const casesQuery = z.strictObject({
-  status: z.enum(CASE_FILTERS).default('live'),
-  /** Only cases opened before this time. */
-  before: z.coerce.number().int().min(0).optional(),
-  /** Pagination tie-breaker: among cases opened exactly at `before`, only those with a smaller id. */
-  beforeId: statementIdField.optional(),
-  limit: z.coerce.number().int().min(1).max(100).default(50),
-});
-export type CasesQuery = z.infer<typeof casesQuery>;
 
 const taskView = z.discriminatedUnion('kind', [
   z.object({ kind: z.enum(CASE_TASKS).exclude(['question']), backupIds: z.array(idText) }),

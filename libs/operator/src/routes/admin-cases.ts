@@ -31,9 +31,9 @@ import {
   otherPersonRequest,
 } from '../api/case-actions.js';
 import { keyHistory } from '../api/case-overrides.js';
-import { caseQuery } from '../api/case-query.js';
+import { caseQuery, casesQuery } from '../api/case-query.js';
 import { openedEvidence } from '../api/case-evidence.js';
-import { casesQuery, casesResponse, caseView } from '../api/cases.js';
+import { casesResponse, caseView } from '../api/cases.js';
 import { checklistsResponse } from '../api/checklists.js';
 import { assigneeRequest } from '../api/operators.js';
 import { dismissalRequest } from '../api/case-objections.js';
