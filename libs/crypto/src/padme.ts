@@ -33,11 +33,14 @@ export function padPadme(bytes: Uint8Array): Bytes {
  *
  * @throws CryptoError PADDING_INVALID
  */
-export function unpadPadme(padded: Uint8Array): Bytes {
+export const unpadPadme = (padded: Uint8Array): Bytes => new Uint8Array(viewUnpadded(padded));
+
+/** As {@link unpadPadme}, but returns a view instead of a copy. */
+export function viewUnpadded(padded: Uint8Array): Uint8Array {
   const length = contentLength(padded);
   if (padmeLength(length + 1) !== padded.length)
     throw new CryptoError('PADDING_INVALID', 'padded length is not a padmé length');
-  return new Uint8Array(padded.subarray(0, length));
+  return padded.subarray(0, length);
 }
 
 /**

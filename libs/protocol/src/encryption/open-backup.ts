@@ -7,7 +7,7 @@ import {
   encodeBase64url,
   openAead,
   sha256,
-  unpadPadme,
+  viewUnpadded,
   type Bytes,
   type ScalarBytes,
   type SecretBytes,
@@ -79,7 +79,7 @@ export async function openBackup(released: ReleasedBackup): Promise<Bundle> {
     encryptedKey,
     aad: encryptedKeyAad(path, hash),
   });
-  return consumeBytes(consumeBytes(padded, unpadPadme), parseBundle);
+  return consumeBytes(padded, (plaintext) => parseBundle(viewUnpadded(plaintext)));
 }
 
 /** Decrypts E and then C. Wipes both keys, also on failure. */
