@@ -73,6 +73,24 @@ const bundleAlone = {
   },
 };
 
+/**
+ * Every zod schema carries the code that describes it as JSON Schema, which no page calls. That is 6 kB after gzip, in the page
+ * and again in its worker. Parsing is untouched.
+ */
+const withoutJsonSchema = () => ({
+  name: 'without-json-schema',
+  apply: 'build',
+  transform: {
+    filter: { id: /[\\/]zod[\\/]v4[\\/]classic[\\/]schemas\.js$/ },
+    handler: (code) =>
+      code.replace(/^ *inst\._zod\.processJSONSchema = .*;$/gm, '').replace(
+        /^import \{ createStandardJSONSchemaMethod, createToJSONSchemaMethod \} from .*$/m,
+        `const createToJSONSchemaMethod = () => () => { throw new TypeError('this build has no JSON Schema'); };
+           const createStandardJSONSchemaMethod = createToJSONSchemaMethod;`,
+      ),
+  },
+});
+
 const WORD_LISTS = /bip39[\\/]wordlists[\\/](?!english)|(slip39|monero)-words\.js$/;
 
 /**
@@ -109,11 +127,12 @@ export function appConfig({ port, proxy = {}, groups = [], early }) {
       adviseWithoutScript,
       hotMessages,
       bundleAlone,
+      withoutJsonSchema(),
       repeatablePageChunks(target, early?.name),
     ],
     worker: {
       format: 'es',
-      plugins: () => [listModules(), repeatableWorkerChunks(target)],
+      plugins: () => [listModules(), withoutJsonSchema(), repeatableWorkerChunks(target)],
       rolldownOptions: { checks, output: chunking([]) },
     },
     build: {

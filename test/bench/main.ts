@@ -42,7 +42,7 @@ const GROUPS = new Map<Section, string>([
   [clientMemory, 'the client’s peak memory with ten large documents, and with the largest secret'],
   [memory, 'memory of an idle node, beside an empty application'],
 ]);
-const HEADLINE = [features];
+const HEADLINE = [features, clientMemory, nodeCpu, meeting];
 const ALL_SECTIONS = [...GROUPS.keys()];
 const USAGE = `usage: npm run bench -- [GROUP]… [--only NAME]… [--quick] [--check] [--json FILE]
 

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-const QUIET_MS = 500;
+const QUIET_MS = 300;
 
 /** TCP proxies that count what devices and guardians send each other, headers included. */
 export class Meter {
