@@ -29,7 +29,7 @@ const keyFile = withOwner(async (scene, { device }) => {
 });
 const shareFiles = withOwner(async (scene) => ({ files: await scene.shareFiles() }));
 const stranger = withOwner(async (scene) => ({ device: await scene.device(), identity: newIdentity() }));
-const falseClaim = withOwner(async (scene) => ({ claimId: (await scene.recovery()).claimId }));
+const falseClaim = withOwner(async (scene) => ({ claimId: (await scene.recovery('owner')).claimId }));
 const cases = withOwner(async (scene) => {
   await scene.openCases(scene.countOf('cases'));
   return { count: scene.countOf('cases') };
@@ -58,7 +58,7 @@ const TABLE = {
   'enrol-by-name': { title: 'Enrol by name' },
   tasks: { title: 'Task list', prepare: cases, isRepeated: true },
   claim: { title: 'Open a claim', prepare: stranger, isFixed: true, needsOnlyQuorum: true },
-  status: { title: 'Claim status', prepare: (scene) => scene.recovery(), needsOnlyQuorum: true },
+  status: { title: 'Claim status', prepare: (scene) => scene.recovery('patient'), needsOnlyQuorum: true },
   veto: { title: 'Veto', prepare: falseClaim, needsOnlyQuorum: true },
   delete: { title: 'Delete', needsOnlyQuorum: true },
   recover: { title: 'Recover and take over', prepare: (scene) => scene.recovery('unlucky') },
@@ -68,13 +68,13 @@ const TABLE = {
     prepare: async (scene) => ({ ...(await scene.inheritance(false)), files: await scene.documents() }),
   },
   inherit: { title: 'Inherit', prepare: (scene) => scene.inheritance(true), needsOnlyQuorum: true },
-  case: { title: 'Show a case', prepare: (scene) => scene.recovery(), isRepeated: true },
+  case: { title: 'Show a case', prepare: (scene) => scene.recovery('patient'), isRepeated: true },
   approve: { title: 'Approve', prepare: withOwner((scene) => scene.openCases(1)) },
   slips: { title: 'Make slips', prepare: members('slips') },
   members: { title: 'Member list', prepare: members('members'), isRepeated: true },
   health: { title: 'Health', isRepeated: true },
   // It comes last, because it leaves the nodes' clocks ahead.
-  wait: { title: 'A waiting claim’s hour', prepare: (scene) => scene.recovery(), mostKilobytes: 500 },
+  wait: { title: 'A waiting claim’s hour', prepare: (scene) => scene.recovery('patient'), mostKilobytes: 500 },
 } satisfies Record<string, Feature>;
 
 export type FeatureName = keyof typeof TABLE;

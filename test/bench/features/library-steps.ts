@@ -78,7 +78,6 @@ export const LIBRARY_STEPS: Partial<Record<FeatureName, Step>> = {
       open,
       status: () => client.claimStatus(device),
       statusOf: (id) => client.backupStatus(device, { backupId: id }),
-      statusOf: (id) => client.backupStatus(device, { backupId: id }),
     });
     for (const each of opened) await client.finishRecovery(device, each);
     const renewed = opened.filter(({ ownership }) => ownership.status === 'rotated');

@@ -26,8 +26,9 @@ const QUORUM = [1, 2, 3];
 const ALL = [1, 2, 3, 4];
 const POLICIES = { openEnrolment: true, recoveryDelaySeconds: 0, inheritanceWaitingSeconds: 0, trial: true } as const;
 
-/** Features that end or block an owner's life have an owner of their own. Only the first has a waiting period. */
-type Role = 'owner' | 'unlucky' | 'wallet user' | 'deceased';
+/** Features that end or block an owner's life have an owner of their own. */
+type Role = 'owner' | 'patient' | 'unlucky' | 'wallet user' | 'deceased';
+const WAITS: readonly Role[] = ['owner', 'patient'];
 type Claim = Owner & { readonly claimId: string };
 
 /** A new 3-of-4 federation of real processes behind a meter, and the people who use it. Nothing in here is timed. */
@@ -50,7 +51,7 @@ export class Scene {
     try {
       // The meter takes the port in each node's URL.
       const ports: Record<number, number> = {};
-      for (const _ of ALL) ports[(await world.makeNode()).plan.publicPort] = await findFreePort();
+      while (world.nodes.length < ALL.length) ports[(await world.makeNode()).plan.publicPort] = await findFreePort();
       const environment = { ...(passesTime ? {} : ENVIRONMENT), WARDKEEP_BENCH_PORTS: JSON.stringify(ports) };
       const { nodes } = world;
       for (const node of nodes) {
@@ -96,7 +97,7 @@ export class Scene {
 
   /** Each of her items is a wallet with a sentence and an heir. */
   async owner(role: Role = 'owner'): Promise<Owner> {
-    const owner = this.#owners.get(role) ?? (await this.#enrol(role === 'owner' ? LIMITS.recoveryDelaySeconds : 0));
+    const owner = this.#owners.get(role) ?? (await this.#enrol(WAITS.includes(role) ? LIMITS.recoveryDelaySeconds : 0));
     this.#owners.set(role, owner);
     return owner;
   }
@@ -132,11 +133,11 @@ export class Scene {
   }
 
   /** Her recovery on a new device, which a quorum has approved. */
-  async recovery(role: Role = 'owner'): Promise<Claim> {
+  async recovery(role: Role): Promise<Claim> {
     const owner = await this.owner(role);
     const claim = await claims.claimAs(this.federation, owner.identity, { approvedBy: QUORUM });
     await claims.untilApproved(this.federation, claim, ALL);
-    if (role !== 'owner') await claims.untilReleasable(claim);
+    if (!WAITS.includes(role)) await claims.untilReleasable(claim);
     return { ...owner, device: await this.device(claim.device), claimId: claim.claimId };
   }
 

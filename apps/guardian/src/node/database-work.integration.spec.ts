@@ -1,5 +1,5 @@
 // @tier ci
-// Pins the database work of each operation, which decides a node's speed (docs/benchmarks.md). A count that changes must
+// Pins the database work of each operation, which decides a node's speed. A count that changes must
 // be explained in the commit that changes it. Appending to the log in the background is not counted.
 import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
 import { blind, systemRng, utf8 } from '@wardkeep/crypto/internal';
