@@ -7,6 +7,7 @@ import type { GuardianNode } from '../e2e/harness/guardian-node.js';
 import { acceptAll, agreeAll, reshareViewOn, untilStage } from '../e2e/harness/reshares.js';
 import { waitFor } from '../e2e/harness/wait.js';
 import { leaveAnswers } from './freeze-answers.js';
+import { leaveAttachment } from './freeze-attachments.js';
 import { leaveByName } from './freeze-by-name.js';
 import { interruptDevices } from './freeze-devices.js';
 import { listMembers } from './freeze-members.js';
@@ -76,6 +77,7 @@ export async function makeHistory(stage: Stage): Promise<Omit<ReleaseSet, 'froze
   const records = await leaveRecords(stage, invite);
   const answers = await leaveAnswers(stage, invite);
   const byName = await leaveByName(stage, invite);
+  const attachment = await leaveAttachment(stage, invite);
 
   const claimant = await PortalUser.open(browser, stage.home);
   const claimId = await claimant.claim(invite, PORTAL.identity);
@@ -95,6 +97,7 @@ export async function makeHistory(stage: Stage): Promise<Omit<ReleaseSet, 'froze
     records,
     answers,
     byName,
+    attachment,
     portal: { identity, memorable, secrets: { Note: base64(note) }, claimId, kitNote: KIT_NOTE, home: stage.home },
   };
 }

@@ -47,9 +47,14 @@ export class PortalUser {
   }
 
   /** Imports the `state.json` of a CLI. */
-  async importState(state: Buffer): Promise<void> {
+  importState(state: Buffer): Promise<void> {
+    return this.importText(`wardkeep-state-plain:1:${state.toString('base64url')}`);
+  }
+
+  /** Imports a plain export. */
+  async importText(exported: string): Promise<void> {
     await this.page.goto(`${this.url}/#/move`);
-    await this.page.getByLabel('Or paste its contents').fill(`wardkeep-state-plain:1:${state.toString('base64url')}`);
+    await this.page.getByLabel('Or paste its contents').fill(exported);
     await this.page.getByRole('button', { name: 'Show what it holds' }).click();
     await this.page.getByRole('button', { name: 'Import keys' }).click();
     await this.page.getByText('Keys imported').waitFor();

@@ -174,6 +174,16 @@ export interface FrozenByName {
   readonly doubted: FrozenNameLock;
 }
 
+/**
+ * A claim that nobody has admitted. Its document, `attachment/document.pdf`, waits in `cli/attachment` and `browser/attachment.json`, in
+ * the text of a store without attachments (`attachment/store.json`), and in `attachment/key-file.txt`.
+ */
+export interface FrozenAttachment {
+  readonly claimId: string;
+  /** Of the key file. */
+  readonly passphrase: string;
+}
+
 /** Another federation of a set, whose nodes are in `FOLDER/nodes/INDEX`. */
 export interface FrozenSide {
   readonly folder: string;
@@ -227,6 +237,7 @@ export interface ReleaseSet {
   readonly records?: FrozenRecords;
   readonly answers?: FrozenAnswers;
   readonly byName?: FrozenByName;
+  readonly attachment?: FrozenAttachment;
   /** `cli/undated-stolen` has vetoed the claim of `cli/undated-robbed`. Two guardians have overridden its key without a date. */
   readonly undated?: FrozenOwner & { readonly claimId: string; readonly stolenAt: number; readonly signedBy: number[] };
   readonly reshare?: FrozenReshare;
