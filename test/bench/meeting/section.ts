@@ -16,18 +16,25 @@ import { type Member, Phone, Tally } from './phone.js';
 const LIGHT_ARGON2 = `--import=${pathToFileURL(join(ROOT, 'test/support/argon2-light.mjs')).href}`;
 const TEN_MINUTES_S = 600;
 
-/** Everybody scans within `scanMs`, and types for one to three times as long. That is faster than people are, and so harder. */
-const MEETINGS = {
-  full: { people: 300, scanMs: 20_000 },
-  quick: { people: 60, scanMs: 4000 },
-} as const;
+/** Everybody scans within `scanMs`, and types for one to three times `screenMs`. */
+interface Pace {
+  readonly people: number;
+  readonly scanMs: number;
+  readonly screenMs: number;
+}
+
+/** One process does the work of all phones, so a faster pace would measure that process. */
+const MEETINGS: Readonly<Record<'full' | 'quick', Pace>> = {
+  full: { people: 300, scanMs: 120_000, screenMs: 60_000 },
+  quick: { people: 60, scanMs: 4000, screenMs: 4000 },
+};
 
 /** Phones at one address enrol with four guardians, whose limits are the defaults of any address on the internet. */
 export const meeting: Section = {
   name: 'meeting',
   async measure({ quick, say }) {
     await cryptoReady();
-    const { people, scanMs } = MEETINGS[quick ? 'quick' : 'full'];
+    const pace = MEETINGS[quick ? 'quick' : 'full'];
     const federation = await RunningFederation.found({
       guardians: 4,
       environment: ENVIRONMENT,
@@ -40,9 +47,9 @@ export const meeting: Section = {
         hash(password, { ...options, memoryCost: 8, timeCost: 1, parallelism: 1 })) as typeof hash;
       await Promise.all(federation.nodes.map(restartForMeeting));
       for (const node of federation.nodes) await node.untilReady();
-      const members = await invite(federation, people);
-      say(`  ${String(people)} people enrol`);
-      return await hold(members, scanMs, say);
+      const members = await invite(federation, pace.people);
+      say(`  ${String(pace.people)} people enrol`);
+      return await hold(members, pace, say);
     } finally {
       argon2.hash = hash;
       await federation.close();
@@ -73,18 +80,22 @@ async function restartForMeeting(node: GuardianNode): Promise<void> {
   await node.start();
 }
 
-async function hold(members: readonly Member[], scanMs: number, say: (line: string) => void): Promise<Row[]> {
+async function hold(
+  members: readonly Member[],
+  { scanMs, screenMs }: Pace,
+  say: (line: string) => void,
+): Promise<Row[]> {
   const tally = new Tally();
-  const start = performance.now();
+  const [start, loop] = [performance.now(), performance.eventLoopUtilization()];
   const enrolledAt: number[] = [];
   const results = await Promise.allSettled(
     members.map(async (member, at) => {
       await sleep((scanMs * at) / members.length);
       const phone = new Phone(member, tally);
       try {
-        await phone.enrol(scanMs * (1 + (at % 21) / 10));
+        await phone.enrol(screenMs * (1 + (at % 21) / 10));
         enrolledAt.push(performance.now());
-        await phone.lookAtBackups(scanMs);
+        await phone.lookAtBackups(screenMs);
       } finally {
         phone.close();
       }
@@ -106,5 +117,7 @@ async function hold(members: readonly Member[], scanMs: number, say: (line: stri
     row('told to wait', tally.waited.size, 'people'),
     row('requests of a phone', tally.requests / members.length, 'requests'),
     row('refused requests', (100 * tally.refused) / tally.requests, '%'),
+    // Near 100 %, timeouts are this machine's, and say nothing about the nodes.
+    row('load of the phones’ process', 100 * performance.eventLoopUtilization(loop).utilization, '%'),
   ];
 }

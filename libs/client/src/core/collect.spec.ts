@@ -133,6 +133,16 @@ describe('when guardians cannot be reached', () => {
     expect(clock.now() - start).toBeLessThanOrEqual(withinMs);
   });
 
+  it('still has its retries after it has waited for its turn', async () => {
+    const limited = new UnreachableError(1, 'GUARDIAN_BUSY', { retryAfterMs: 1000, problemCode: 'RATE_LIMITED' });
+    const errors = [limited, limited, limited, unreachable(1), unreachable(1)];
+    const call = async () => {
+      const error = errors.shift();
+      if (error !== undefined) throw error;
+    };
+    expect((await setUp().run(1, call, { retries: 2, timeoutMs: 15_000 })).enough).toBe(true);
+  });
+
   it('waits as long as a limit asks, even beyond the timeout, and reports the wait', async () => {
     const events: ProgressEvent[] = [];
     const { clock, run } = setUp({ onProgress: (event) => void events.push(event) });

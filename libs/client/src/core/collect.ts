@@ -144,11 +144,13 @@ class FanOut<T> {
   async #ask(guardian: GuardianApi): Promise<Outcome<T>> {
     await pause();
     const begun = this.#context.clock.now();
-    for (let tried = 0; ; tried++) {
+    for (let tried = 0, failed = 0; ; tried++) {
       const outcome = await this.#askFollowingAddress(guardian);
       if (outcome.kind !== 'unreachable' || this.#signal.aborted) return outcome;
       const { problemCode } = outcome.error;
-      if (!this.#mayRetry(outcome.error, tried, this.#context.clock.now() - begun)) return outcome;
+      if (!this.#mayRetry(outcome.error, failed, this.#context.clock.now() - begun)) return outcome;
+      // Waiting for a turn leaves the retries for a later timeout, which a crowd makes likely.
+      if (!isCrowdedCode(problemCode)) failed += 1;
       const [about, waitMs] = [
         { step: this.#options.step, index: outcome.index },
         this.#backoffMs(tried, outcome.error),
@@ -164,11 +166,11 @@ class FanOut<T> {
    * A frozen guardian resumes in the next epoch, and a crowded one serves some requests, so both are retried for a
    * period. A guardian that names a longer wait than is left is not asked again, so that the user learns of the wait at once.
    */
-  #mayRetry({ problemCode, retryAfterMs = 0 }: UnreachableError, tried: number, elapsedMs: number): boolean {
+  #mayRetry({ problemCode, retryAfterMs = 0 }: UnreachableError, failed: number, elapsedMs: number): boolean {
     const { retries, timeoutMs } = this.#retryPolicy;
     if (problemCode === 'FEDERATION_FROZEN') return elapsedMs < MAX_FREEZE_MS;
     if (isCrowdedCode(problemCode)) return elapsedMs + retryAfterMs < CROWDED_PATIENCE * retries * timeoutMs;
-    return tried < retries && !(isBusyCode(problemCode) && retryAfterMs > retries * timeoutMs);
+    return failed < retries && !(isBusyCode(problemCode) && retryAfterMs > retries * timeoutMs);
   }
 
   /** If the guardian fails at its known address, asks its peers for a newer signed announcement and retries there. */
