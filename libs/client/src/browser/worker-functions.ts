@@ -14,7 +14,6 @@ import {
   reconnect as reconnectFederation,
 } from '../federation/join.js';
 import type { EnrolRequest } from '../owner/enrol.js';
-import { finishEnrolments as finishWaiting } from '../owner/finish-enrolments.js';
 import type * as LaterFunctions from './later-functions.js';
 import { refreshFederation as refreshMembership } from '../core/refresh-federation.js';
 import { waitingForAll } from '../core/spare-time.js';
@@ -24,22 +23,15 @@ import { deviceOverview } from '../device/views.js';
 
 export { checkWebAssembly } from './support.js';
 export { checkInvite } from '../federation/check-invite.js';
-export { claimStatus } from '../claimant/claim-status.js';
-export { restoreDeletedWill, takeOverWills } from '../claimant/wills/take-over-wills.js';
 export { listUnreachableGuardians } from '../federation/list-unreachable-guardians.js';
-export { changePolicy } from '../owner/change-policy.js';
 export { checkInForOwner } from '../owner/check-in-for-owner.js';
 export { checkIn } from '../owner/check-in.js';
 export { checkUp, checkUpFully } from '../check-up/check-up.js';
 export { findAppHome } from '../device/find-app-home.js';
 export { forgetMove } from '../check-up/unseen-move.js';
 export { recordKit, recordPrinting } from '../device/printed-papers.js';
-export { confirmMail } from '../owner/confirm-mail.js';
-export { fetchPolicy } from '../owner/fetch-policy.js';
 export { listUnfinishedChanges } from '../owner/life-events/unfinished-changes.js';
 export { readPolicy } from '../owner/read-policy.js';
-export { resumeEnrolment } from '../owner/resume-enrolment.js';
-export { fetchPushKeys, subscribeToPush } from '../owner/subscribe-to-push.js';
 export { veto, vetoFromWarning } from '../owner/veto.js';
 export { answerRelease, confirmOwnClaim } from '../owner/answers.js';
 export { deviceOverview as overview };
@@ -73,6 +65,15 @@ const later = <Name extends keyof Later>(name: Name) =>
   (async (...args: unknown[]): Promise<unknown> =>
     Reflect.apply((await import('./later-functions.js'))[name], undefined, args)) as Later[Name];
 
+export const claimStatus = later('claimStatus');
+export const restoreDeletedWill = later('restoreDeletedWill');
+export const takeOverWills = later('takeOverWills');
+export const changePolicy = later('changePolicy');
+export const confirmMail = later('confirmMail');
+export const fetchPolicy = later('fetchPolicy');
+export const resumeEnrolment = later('resumeEnrolment');
+export const fetchPushKeys = later('fetchPushKeys');
+export const subscribeToPush = later('subscribeToPush');
 export const addEvidence = later('addEvidence');
 export const sendEvidence = later('sendEvidence');
 export const withdrawClaim = later('withdrawClaim');
@@ -173,7 +174,7 @@ export const checkWallets = async (context: WorkerContext, wallets: readonly Fed
   later('checkWalletsWith')(context, wallets, context.withLock);
 
 /** A page does not wait for this, so it can wait for a slow guardian. */
-export const finishEnrolments = (context: WorkerContext) => finishWaiting(waitingForAll(context));
+export const finishEnrolments = (context: WorkerContext) => later('finishEnrolments')(waitingForAll(context));
 
 export const checkWalletsFully = (context: WorkerContext, wallets: readonly FedimintWallet[]) =>
   checkWallets(waitingForAll(context), wallets);
