@@ -93,7 +93,11 @@ it('calls a guardian unreachable who has failed and is being tried again', async
 });
 
 describe('when the other guardians have already decided against a round', () => {
-  const joined = federationOf({ transport }, buildFederation({ guardians: 4 }).membership, new Map()).guardians;
+  const joined = federationOf(
+    clientContext({ store: memoryStore(), transport }),
+    buildFederation({ guardians: 4 }).membership,
+    new Map(),
+  ).guardians;
   const [refused, moved] = [new RefusedError(1, 'INVITE_USED_UP', 403, 'no'), new MovedError(1, 'EPOCH_OVER')];
   it.each([
     ['q have refused', [refused, refused, refused, 9000], 1500],
