@@ -85,7 +85,7 @@ const KINDS: Readonly<Record<string, Kind>> = {
       `${CLIENT}/claimant/image-metadata.ts`,
       `${PROTOCOL}/input/file-markers.ts`,
       // Strips the images of wallets, which pass bytes and a media type.
-      `${CLIENT}/claimant/claim/documents.ts`,
+      `${CLIENT}/claimant/claim/save-documents.ts`,
       // A will may be a PDF too.
       `${CLIENT}/secrets/check-file.ts`,
     ],

@@ -15,7 +15,7 @@ describe('advice on the size of a new federation', () => {
   it('recommends four guardians in the help of propose, with the thresholds that they get by default', () => {
     const program = new Command();
     addFederationCommands(program, {} as Session);
-    const propose = program.commands[0]!.commands.find((command) => command.name() === 'propose')!;
+    const propose = program.commands.find((command) => command.name() === 'propose')!;
     const usual = FederationSize.defaults(4).toString();
     expect(notesOf(propose)).toContain(`Four guardians are recommended, and get ${usual} by default`);
   });
