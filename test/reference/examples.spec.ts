@@ -15,6 +15,7 @@ import type { ClientContext, FedimintMeta, ProtectWalletRequest, Recovered, Secr
 import { startClient } from '@wardkeep/client/browser';
 import { recoverFromShares } from '@wardkeep/client/emergency';
 import { fileStore } from '@wardkeep/client/node';
+import { describeError, describeNotice } from '@wardkeep/client/wording';
 import { SecretBytes, utf8 } from '@wardkeep/crypto';
 import { DEFAULT_INHERITANCE, EMPTY_PLAN, type BackupId, type IdentityInput } from '@wardkeep/protocol';
 declare const context: ClientContext, oldContext: ClientContext, newContext: ClientContext;
