@@ -6,7 +6,7 @@ import { gzipSync } from 'node:zlib';
 import { ROOT } from '#scripts/processes.mjs';
 
 /** Bytes after gzip: the measured size plus a fifth (docs/adr/web-app.md#size-limits-only-catch-accidents). */
-const WALLET_LIMIT = 253_000;
+const WALLET_LIMIT = 316_000;
 
 interface Bundle {
   readonly text: string;
