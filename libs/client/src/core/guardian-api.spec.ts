@@ -28,6 +28,21 @@ describe('when a guardian responds', () => {
     await expect(refused).rejects.toMatchObject({ index: 1, status: 409, extras: { ticket: 'its last' } });
   });
 
+  it('asks a guardian that refuses a hint again without it, and reports a second refusal', async () => {
+    const bodies: object[] = [];
+    const api = apiTo({
+      queryClaim: (body) => {
+        bodies.push(body);
+        return problem(400, 'BODY_INVALID');
+      },
+    });
+    await expect(api.queryClaim({ query: '{}', only: ['A'.repeat(22)] })).rejects.toThrowCode('BODY_INVALID');
+    expect(bodies.map((body) => ['query' in body, 'only' in body])).toEqual([
+      [true, true],
+      [true, false],
+    ]);
+  });
+
   it('sends nothing that needs a signed response to a node whose key it does not know', async () => {
     const nodes = scriptedTransport();
     await expect(new GuardianApi(1, [A], nodes).carry({ statements: ['{}'] })).rejects.toThrow('signing key');

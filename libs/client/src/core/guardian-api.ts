@@ -3,6 +3,7 @@ import { type Rng, inSteps } from '@wardkeep/crypto/internal';
 import * as protocol from '@wardkeep/protocol/internal';
 import { refuseEarlyFederation } from '@wardkeep/protocol/internal/early-format';
 import type { ClientContext } from './context.js';
+import { withoutRefusedHints } from './hints.js';
 import { InvalidAnswerError, UnreachableError } from './guardian-errors.js';
 import { MAX_RESPONSE_BYTES } from './response-body.js';
 import { problemOf, unverifiedError } from './response-errors.js';
@@ -196,7 +197,10 @@ export class GuardianApi {
     options: RequestOptions = {},
   ): Promise<ResponseOf<R>> {
     const { known = [], parts } = options.memory?.offer() ?? {};
-    const response = await this.#send(route, known.length === 0 ? body : { ...body, known }, options);
+    const hinted = known.length === 0 ? body : { ...body, known };
+    const first = await this.#send(route, hinted, options);
+    const plain = withoutRefusedHints(hinted, first);
+    const response = plain === null ? first : await this.#send(route, plain, options);
     if (response.status >= 400) throw problemOf(this.index, response);
     const whole = parts ? protocol.restoreKnownParts(response.body, parts, MAX_RESPONSE_BYTES) : response.body;
     const parsed = protocol.PUBLIC_API[route].response.safeParse(whole);

@@ -86,8 +86,7 @@ export async function queryClaim(
   { isEnough, only }: QueryOptions = {},
 ): Promise<QueriedClaim> {
   const { config } = claim.federation;
-  // Only the keys of wills are sealed to it.
-  const offersKey = suiteOf(config) === 'wardkeep-2' && only === undefined;
+  const offersKey = suiteOf(config) === 'wardkeep-2';
   const kemKey = offersKey ? await inSteps(() => sessionKemKeyPair(claim.session.signing)) : undefined;
   // Guardians would refuse an id that the user has mistyped.
   const limit = onlyBackupsField.safeParse(only).data;
