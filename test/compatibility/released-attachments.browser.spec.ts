@@ -4,11 +4,13 @@ import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { clientContext, importState, exportPlainState, memoryStore } from '@wardkeep/client/internal';
 import { fileStore } from '@wardkeep/client/node';
+import { useRealArgon2 } from '../browser/harness/real-argon2.js';
 import { waitFor } from '../e2e/harness/wait.js';
 import { FrozenBrowser } from './frozen-browser.js';
 import { type FrozenAttachment, listReleases, readSet, type Release } from './release-set.js';
 
 jest.setTimeout(300_000);
+useRealArgon2();
 
 for (const release of listReleases()) {
   const { attachment } = readSet(release);
