@@ -102,7 +102,10 @@ describe('when a state of version 1 or 2 is migrated', () => {
         await client.exportPlainState({ store: client.memoryStore(stored) }),
       ];
       for (let round = 0; round < 2; round++) await client.importState({ store }, text);
-      expect(await store.load()).toBe(await migrated(stored));
+      // No export has the last check-ups, which only save bytes.
+      expect(await store.load()).toBe(
+        JSON.stringify({ ...JSON.parse(await migrated(stored)), lastCheckUps: undefined }),
+      );
     }
   }, 60_000);
 
