@@ -91,6 +91,12 @@ describe('when t − 1 guardians send wrong evaluations or shares', () => {
     await expectCulprits(reason);
   });
 
+  it('blames a guardian for a wrong evaluation after it was slow with its ticket', async () => {
+    scene.federation.proxyAt(1).delay('/v1/attempts/ticket', 400);
+    scene.tell(EVALUATE, evaluationWith({ proof: zeros }));
+    await expectCulprits('EVALUATION_INVALID');
+  });
+
   /** Honest evaluations of the attempt, by guardian; each liar shows that of the other. */
   const evaluations = new Map<number, string>();
   const evaluationOf = (index: number): string => evaluations.get(3 - index) ?? '';

@@ -23,8 +23,11 @@ export function withResponsesFirstFrom(device: ClientContext, first: ReadonlyMap
     if (index === undefined) await Promise.all([...unjudged.values()].map(({ judged }) => judged));
     return answer;
   };
+  const begunAt = device.clock.now();
   return {
     ...device,
+    // On a busy machine, one of them could otherwise seem slow in one round, and be left out of the next.
+    clock: { now: () => begunAt, sleep: (ms, signal) => device.clock.sleep(ms, signal) },
     transport: { send },
     onProgress(event) {
       if (event.state !== 'answered') return;
