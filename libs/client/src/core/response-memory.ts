@@ -1,5 +1,12 @@
 /** Remembers a guardian's last response, so that the next one need not repeat it (docs/protocol/responses.md#known-parts). */
-import { digestOfPart, MAX_KNOWN_PARTS, partsOf, type KnownParts } from '@wardkeep/protocol/internal';
+import {
+  digestOfPart,
+  MAX_KNOWN_PARTS,
+  partsOf,
+  restoreKnownParts,
+  type KnownParts,
+} from '@wardkeep/protocol/internal';
+import { MAX_RESPONSE_BYTES } from './response-body.js';
 import type { DeviceStore } from './state/store.js';
 
 interface MemoryOptions {
@@ -38,10 +45,14 @@ export class ResponseMemory {
   offer(): { readonly known: readonly string[]; readonly parts: KnownParts } {
     const last = this.#last();
     const others = [...last].filter(([digest]) => !this.#own.has(digest));
-    const outlines = others.filter(([, part]) => typeof part !== 'string');
+    const parts = new Map([...last, ...this.#own]);
+    // A stored outline can refer to a statement that the device has replaced since.
+    const outlines = others.filter(
+      ([, part]) => typeof part !== 'string' && restoreKnownParts(part, parts, MAX_RESPONSE_BYTES) !== null,
+    );
     const texts = others.filter(([, part]) => typeof part === 'string').slice(0, this.#maxTexts);
     const known = [...outlines, ...this.#own, ...texts].map(([digest]) => digest).slice(0, MAX_KNOWN_PARTS);
-    return { known, parts: new Map([...last, ...this.#own]) };
+    return { known, parts };
   }
 
   /** @param response - whole, and signed by the guardian */

@@ -8,6 +8,7 @@ import { changeState, memoryStore, readState, type DeviceStore } from '../../cor
 import { deviceOf, inviteTo } from '../../federation/epoch-transition.fixture.js';
 import { join } from '../../federation/join.js';
 import { exportPlainState } from '../../transfer/export-state.js';
+import { changePolicy } from '../change-policy.js';
 import { enrol } from '../enrol.js';
 
 const CHECK_UP = '/v1/owner/check-up';
@@ -42,6 +43,21 @@ it('stores a text of several guardians once, but neither exports it nor keeps it
   expect(await exportPlainState({ store })).toBe(exported);
   await changeState({ store }, (state) => ({ ...state, owners: [] }));
   expect((await readState({ store })).lastCheckUps).toBeUndefined();
+});
+
+it('reads an unchanged list that names a statement which the device has replaced since', async () => {
+  const [former] = (await readState({ store })).backups;
+  const statements = [former!.manifest, former!.epochPart, former!.policy, OTHER];
+  const lagging = lie(CHECK_UP, (body: object) => ({ ...body, statements }));
+  await holdings(omitting, lagging);
+  await changePolicy(deviceOf(store, nodes.transport), { backupId: former!.backupId, paths: { recovery: {} } });
+  const { outcomes } = await checkUp(deviceOf(store, nodes.transport, omitting, lagging));
+  expect(outcomes.map(({ outcome }) => outcome)).toEqual(Array(4).fill('ok'));
+});
+
+it('completes although the store is full', async () => {
+  store = { ...store, save: () => Promise.reject(new Error('the disk is full')) };
+  expect(await holdings(omitting, adding(OTHER))).toEqual(Array(4).fill('healthy'));
 });
 
 it('does not store the ballast of a dishonest guardian', async () => {

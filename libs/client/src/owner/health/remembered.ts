@@ -66,7 +66,10 @@ export async function memoryFor(
   return only === undefined ? memory.of(guardian) : memory.ofBackup(guardian, only);
 }
 
-/** Stores the last responses of these guardians, each part once. It writes only if they have changed. */
+/**
+ * Stores the last responses of these guardians, each part once. It writes only if they have changed, as when a claim has appeared.
+ * They only save bytes, so a full or busy store must not fail the check-up that shows the claim.
+ */
 export async function saveLastCheckUp(
   context: ClientContext,
   owner: DeviceOwnerKey,
@@ -86,5 +89,5 @@ export async function saveLastCheckUp(
   await changeState(context, (state) => ({
     ...state,
     lastCheckUps: [...(state.lastCheckUps ?? []).filter((each) => each.ownerKey !== ownerKey), { ownerKey, parts }],
-  }));
+  })).catch(() => undefined);
 }
