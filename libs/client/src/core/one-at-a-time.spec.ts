@@ -33,9 +33,10 @@ describe('when calls overlap on one store', () => {
     expect([...(await both), await call(secret('seed'))]).toEqual([1, 1, 2]);
   });
 
-  it('recognises a double tap whose document has been cloned for the worker', async () => {
+  it('takes another document of the same size for another call', async () => {
     const { call, finish } = calls();
-    const all = Promise.all(['scan', 'scan', 'another scan'].map((text) => call({ bytes: new Blob([text]) })));
+    const front = new Blob(['front']);
+    const all = Promise.all([front, front, new Blob(['photo'])].map((bytes) => call({ bytes })));
     finish();
     expect(await all).toEqual([1, 1, 2]);
   });

@@ -71,19 +71,14 @@ function unlessAborted(waiting: Promise<unknown>, signal: AbortSignal | undefine
   }).then(() => signal?.throwIfAborted());
 }
 
-/** Compares plain data, bytes and secrets by value, Blobs by size, and anything else by identity. */
+/** Compares plain data, bytes and secrets by value, and anything else by identity. */
 function isSame(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (a instanceof SecretBytes && b instanceof SecretBytes) return a.equals(b);
   if (a instanceof Uint8Array && b instanceof Uint8Array) return equalBytes(a, b);
-  if (isBlob(a) && isBlob(b)) return a.size === b.size;
   if (!isPlain(a) || !isPlain(b) || Array.isArray(a) !== Array.isArray(b)) return false;
   return Object.keys({ ...a, ...b }).every((key) => isSame(a[key], b[key]));
 }
-
-/** A Blob reaches the worker as a new object each time, and cannot be read at once. */
-const isBlob = (value: unknown): value is Blob =>
-  /^\[object (Blob|File)\]$/.test(Object.prototype.toString.call(value));
 
 const isPlain = (value: unknown): value is Readonly<Record<string, unknown>> =>
   Array.isArray(value) ||
