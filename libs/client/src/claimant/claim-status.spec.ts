@@ -1,4 +1,5 @@
 // @tier ci
+import { setTimeout as sleep } from 'node:timers/promises';
 import { beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { parseEnvelopeOf, toMembershipRecord, verificationWords, type StatementId } from '@wardkeep/protocol/internal';
 import { EPOCHS, guardianAt, nextGeneration, problem, signAsGuardian } from '@wardkeep/testing';
@@ -12,6 +13,10 @@ interface Answer {
   readonly votes: readonly string[];
   readonly backups: readonly object[];
 }
+
+/** Longer than a round waits for a guardian whom it does not need. */
+const SLOW_MS = 600;
+const vetoed = (fields: object) => ({ ...fields, status: 'vetoed' });
 
 describe.each(EPOCHS)('when a claimant queries the claim status in %s', (_name, build) => {
   let kept: StoredBackup;
@@ -58,6 +63,21 @@ describe.each(EPOCHS)('when a claimant queries the claim status in %s', (_name, 
     };
     const { guardians } = await claimStatus({ ...device, clock, patience: { ...device.patience, timeoutMs: 1e9 } });
     expect(guardians.find(({ index }) => index === at(1))).toMatchObject({ outcome: 'skipped' });
+  });
+
+  it.each([
+    ['lift a doubt', [{ doubt: 'after-loss' }, {}, {}]],
+    ['complete a dispute', [{}, { dispute: { endsAt: 1 } }, { dispute: { endsAt: 1 } }].map(vetoed)],
+  ])('hears slow guardians who could %s', async (_, reports) => {
+    for (const [place, fields] of reports.entries()) change([place + 1], backupsWith(fields));
+    for (const place of [4, 5])
+      nodes.corrupt(at(place), 'queryClaim', async (honest) => {
+        await sleep(SLOW_MS);
+        return honest();
+      });
+    const device = deviceOf(store, nodes.transport);
+    const { guardians } = await claimStatus({ ...device, patience: { ...device.patience, spareMs: 0 } });
+    expect(guardians.filter(({ outcome }) => outcome === 'ok').length).toBeGreaterThan(3);
   });
 
   it('accepts the vote and admission of a guardian that has since been restored', async () => {

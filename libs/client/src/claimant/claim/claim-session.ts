@@ -46,7 +46,7 @@ export async function getStoredClaim(context: ClientContext, claimId?: string): 
 }
 
 /** As {@link getStoredClaim}, in a state that the caller has read. */
-export function storedClaimIn({ claims }: DeviceState, claimId?: string): StoredClaim {
+export function storedClaimIn({ claims }: Pick<DeviceState, 'claims'>, claimId?: string): StoredClaim {
   const newestFirst = [...claims].sort((a, b) => b.openedAt - a.openedAt);
   const stored = claimId === undefined ? newestFirst[0] : claims.find((claim) => claim.claimId === claimId);
   if (stored === undefined) throw new InputError('NOT_CLAIMED', 'this device has opened no such claim');
@@ -76,17 +76,10 @@ export async function changeClaim(
   change: (claim: StoredClaim) => StoredClaim,
 ): Promise<StoredClaim> {
   const state = await changeState(context, (old) => {
-    const found = getClaimIn(old, claimId);
+    const found = storedClaimIn(old, claimId);
     return { ...old, claims: withEntry(old.claims, change(found), (claim) => claim.claimId === claimId) };
   });
   return state.claims.find((claim) => claim.claimId === claimId) as StoredClaim;
-}
-
-/** @throws InputError NOT_CLAIMED */
-export function getClaimIn({ claims }: Pick<DeviceState, 'claims'>, claimId: string): StoredClaim {
-  const found = claims.find((claim) => claim.claimId === claimId);
-  if (found === undefined) throw new InputError('NOT_CLAIMED', 'this device has opened no such claim');
-  return found;
 }
 
 /** Signs a claim query with a fresh nonce. `now` is in milliseconds since 1970. */

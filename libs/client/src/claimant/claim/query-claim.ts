@@ -154,13 +154,30 @@ function limitedTo(ids: readonly string[], response: ClaimQueryResponse): ClaimQ
 /** A first page does not show whether a guardian hides a backup on a later one. */
 const isWhole = ({ value }: { readonly value: VerifiedClaimResponse }): boolean => value.nextPage === undefined;
 
-/** Whether the guardians who have not responded could decide that a version exists, or that it opens. */
+/**
+ * Whether the guardians who have not responded could decide that a version exists, or that it opens. They also count if they could
+ * lift a doubt that a dishonest guardian has invented, or complete a dispute that he has hidden.
+ */
 function isLeftToOthers(responses: ReadonlyMap<GuardianIndex, VerifiedClaimResponse>, config: SealedConfig): boolean {
   const listed = new Set([...responses.values()].flatMap(({ backups }) => backups.map(({ manifest }) => manifest.id)));
+  const { guardians, recoverThreshold } = config.size;
+  const couldReachThreshold = <View>(
+    views: ReadonlyMap<GuardianIndex, View>,
+    counts: (view: View) => boolean,
+  ): boolean => {
+    const lacking = recoverThreshold - [...views.values()].filter(counts).length;
+    return lacking > 0 && lacking <= guardians - responses.size;
+  };
   const decided = agreedBackups(responses, config).filter(
-    ({ status, policy }) => status !== 'unknown' && policy !== null,
+    ({ status, policy, views }) =>
+      status !== 'unknown' && policy !== null && !couldReachThreshold(views, ({ doubt }) => doubt === undefined),
   );
-  return decided.length < listed.size;
+  const hasDispute = ({ backups, heirs }: VerifiedClaimResponse): boolean =>
+    [...backups, ...(heirs?.backups ?? [])].some(({ dispute }) => dispute !== undefined);
+  return (
+    decided.length < listed.size ||
+    ([...responses.values()].some(hasDispute) && couldReachThreshold(responses, hasDispute))
+  );
 }
 
 function responsesByGuardian(ok: readonly { readonly index: number; readonly value: VerifiedClaimResponse }[]) {

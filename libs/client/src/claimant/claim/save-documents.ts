@@ -10,7 +10,7 @@ import {
 } from '@wardkeep/protocol/internal';
 import { changeStateAttaching, storedFormOf, withEntry, type ClientContext } from '../../core/index.js';
 import { MOST_ADDED_BYTES, withoutMetadata } from '../image-metadata.js';
-import { getClaimIn } from './claim-session.js';
+import { storedClaimIn } from './claim-session.js';
 
 /** An evidence document. */
 export interface DocumentInput extends Omit<EvidenceInput, 'bytes'> {
@@ -60,7 +60,7 @@ export async function saveDocuments(
   inputs: readonly DocumentInput[],
 ): Promise<void> {
   await changeStateAttaching(context, async (state, attach) => {
-    const claim = getClaimIn(state, claimId);
+    const claim = storedClaimIn(state, claimId);
     await requireSavable(inputs, claim.documents.length);
     const documents = [...claim.documents];
     for (const input of inputs) {
