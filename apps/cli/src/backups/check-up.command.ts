@@ -1,7 +1,7 @@
 import {
   checkUp,
   exposuresOf,
-  finishEnrolments,
+  finishPromptEnrolments,
   pendingActsOf,
   readState,
   unfinishedChangesIn,
@@ -28,7 +28,7 @@ export function defineCheckUpCommand(command: Command, session: Session): void {
     async run(call) {
       const { enrolments, found, unrestored, state } = await withDevice(call, call.options.state, async (device) => {
         const context = call.options.wait === true ? waitingForAll(device) : device;
-        const attempts = await finishEnrolments(context);
+        const attempts = await finishPromptEnrolments(context);
         // The check-up is about to fail for lack of a backup, and would not say why there is none.
         if ((await readState(context)).backups.length === 0)
           for (const line of enrolmentLines(attempts)) call.terminal.err(`${line}\n`);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { chooseClaim, vetoEach, vetoLines } from './veto-claim.js';
+import { chooseClaim, listsClaim, vetoEach, vetoLines } from './veto-claim.js';
 
 const THIEF = { claimId: 'FSfY_LBpZ', status: 'waiting', words: ['one', 'two', 'three', 'four', 'five', 'six'] };
 const ON_BOTH = ['seed', 'will'].map((backupId) => ({ ...THIEF, backupId }));
@@ -20,6 +20,13 @@ describe('the claim that a veto stops', () => {
     const claims = [{ ...OTHER, status }];
     expect(() => chooseClaim(claims, undefined, undefined)).toThrow('nothing was vetoed');
     expect(chooseClaim(claims, undefined, undefined, [OTHER.claimId]).claimId).toBe(OTHER.claimId);
+  });
+
+  it('is sought among slow guardians unless the others list it, whatever other veto was pending', () => {
+    const claims = [{ ...OTHER, status: 'vetoed' }];
+    expect(listsClaim(claims, 'FSfY_L', undefined, [OTHER.claimId])).toBe(false);
+    expect(listsClaim(claims, undefined, undefined, [OTHER.claimId])).toBe(true);
+    expect([listsClaim([OTHER], undefined, 'will'), listsClaim([OTHER], undefined, 'seed')]).toEqual([false, true]);
   });
 
   it('is not called vetoed if it was rejected before, and an open one beside it is pointed out', () => {

@@ -54,9 +54,14 @@ export function chooseClaim(
 const isNamed = ({ claimId, words }: Pick<OwnerClaimView, 'claimId' | 'words'>, named: string | undefined): boolean =>
   named === undefined || matchesWords(words, named) || claimId.startsWith(named);
 
-/** Whether guardians list the claim that she names, or any running one if she names none. */
-export const listsClaim = (claims: Parameters<typeof chooseClaim>[0], named: string | undefined): boolean =>
-  claims.some((claim) => isNamed(claim, named) && (named !== undefined || !isClosedStatus(claim.status)));
+/** Whether guardians list the claim that she names. If she names none, any counts that is running or whose veto was pending. */
+export const listsClaim = (...[claims, named, backup, unconfirmed = []]: Parameters<typeof chooseClaim>): boolean =>
+  claims.some(
+    (claim) =>
+      (backup === undefined || claim.backupId === backup) &&
+      isNamed(claim, named) &&
+      (named !== undefined || !isClosedStatus(claim.status) || unconfirmed.includes(claim.claimId)),
+  );
 
 /**
  * Submits a veto for each backup, because a device can hold unrelated keys. One that fails does not leave the others open.

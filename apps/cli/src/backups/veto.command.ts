@@ -63,9 +63,10 @@ export function defineVetoCommand(command: Command, session: Session): void {
           return warned;
         });
         if (typeof quick === 'string') return vetoUnseen(quick);
+        const only = backup === undefined ? undefined : await chooseOwnBackup(context, backup);
         // A slow guardian may be the only one who knows the claim that she means.
         const isKnown =
-          warned !== null || unconfirmed.length > 0 || listsClaim(checkUpView(quick).claims, call.args[0]);
+          warned !== null || listsClaim(checkUpView(quick).claims, call.args[0], only?.backupId, unconfirmed);
         const found = !isKnown && quick.outcomes.some(isSlow) ? await checkUpFully(context) : quick;
         if (warned !== null && found.claims.every((claim) => claim.claimId !== warned)) return vetoUnseen(warned);
         const unknownClaims = findUnknownClaimsError(found);
@@ -76,7 +77,6 @@ export function defineVetoCommand(command: Command, session: Session): void {
           throw unknownClaims;
         }
         const { claims } = checkUpView(found);
-        const only = backup === undefined ? undefined : await chooseOwnBackup(context, backup);
         const chosen = chooseClaim(claims, warned ?? call.args[0], only?.backupId, unconfirmed);
         const submit = (backupId: string) => veto(context, { claimId: chosen.claimId, backupId });
         const results = await vetoEach(chosen.backupIds, submit, call.terminal).catch(warnIfUnconfirmed);

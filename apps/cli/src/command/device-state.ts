@@ -23,6 +23,9 @@ const locked = new WeakMap<
   { readonly folder: string; readonly store: Awaited<ReturnType<typeof fileStore>> }
 >();
 
+/** Each command's last context, by its signal. All steps of a command share one allowance for slow guardians. */
+const contexts = new WeakMap<AbortSignal, ClientContext>();
+
 /**
  * Runs `work` with the device state locked. Calls within it share the store, and so what the client remembers of responses.
  *
@@ -39,8 +42,10 @@ export async function withDevice<T>(
   const store = isNested ? outer.store : await fileStore(folder);
   if (!isNested) locked.set(signal, { folder, store });
   const progress = progressOn(terminal);
+  const context = asOneOperation(clientContext({ store, signal, onProgress: progress.listener }), contexts.get(signal));
+  contexts.set(signal, context);
   try {
-    return await work(asOneOperation(clientContext({ store, signal, onProgress: progress.listener })));
+    return await work(context);
   } finally {
     progress.end();
     if (!isNested) {

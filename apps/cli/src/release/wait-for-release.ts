@@ -1,4 +1,5 @@
 import {
+  asNewOperation,
   claimStatus,
   CLOCK_GRACE_MS,
   findWatch,
@@ -32,6 +33,7 @@ export async function statusAndSend(context: ClientContext, claimId: string | un
 export async function waitForRelease(context: ClientContext, claimId: string | undefined): Promise<ClaimStatusReport> {
   let sentAt = -Infinity;
   for (;;) {
+    context = asNewOperation(context);
     const isDue = context.clock.now() - sentAt >= RESEND_MS;
     const report = await (isDue ? statusAndSend : claimStatus)(context, claimId ?? (await chooseSpelling(context)));
     if (isDue && report.evidence.canSend) sentAt = context.clock.now();

@@ -174,7 +174,7 @@ export const checkWallets = async (context: WorkerContext, wallets: readonly Fed
   later('checkWalletsWith')(context, wallets, context.withLock);
 
 /** A page does not wait for this, so it can wait for a slow guardian. */
-export const finishEnrolments = (context: WorkerContext) => later('finishEnrolments')(waitingForAll(context));
+export const finishEnrolments = later('finishEnrolments');
 
 export const checkWalletsFully = (context: WorkerContext, wallets: readonly FedimintWallet[]) =>
   checkWallets(waitingForAll(context), wallets);

@@ -70,16 +70,23 @@ export class RoundWait {
 
 /** A member of the context, so that every copy of it has the same allowance. */
 const SPARE_TIME = Symbol('spare time');
-type OperationContext = ClientContext & { readonly [SPARE_TIME]?: SpareTime };
+type OperationContext = ClientContext & { readonly [SPARE_TIME]?: SpareTime | undefined };
 
 /** A round outside any operation has the whole allowance. */
 const spareTimeOf = (context: OperationContext): SpareTime => context[SPARE_TIME] ?? { spentMs: 0, slow: new Set() };
 
-/** A context whose calls share one allowance. An operation that is part of another shares that one's. */
-export const asOneOperation = <Context extends ClientContext>(context: Context): Context => ({
+/** A context whose calls share one allowance. An operation that is part of another, by default its context's, shares that one's. */
+export const asOneOperation = <Context extends ClientContext>(
+  context: Context,
+  whole: ClientContext = context,
+): Context => ({
   ...context,
-  [SPARE_TIME]: spareTimeOf(context),
+  [SPARE_TIME]: spareTimeOf(whole),
 });
+
+/** A context with a whole allowance, for each turn of a long wait: a guardian who was slow yesterday may be prompt today. */
+export const asNewOperation = <Context extends ClientContext>(context: Context): Context =>
+  asOneOperation({ ...context, [SPARE_TIME]: undefined });
 
 /** The first step of an operation that can have more than one round: loads the cryptography, and opens the allowance. */
 export async function beginOperation<Context extends ClientContext>(context: Context): Promise<Context> {

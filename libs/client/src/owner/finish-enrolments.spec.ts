@@ -1,4 +1,5 @@
 // @tier ci
+import { setTimeout as sleep } from 'node:timers/promises';
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { EMPTY_PLAN, type BackupId } from '@wardkeep/protocol/internal';
@@ -13,7 +14,7 @@ import { deleteBackup } from './delete-backup.js';
 import { enrol } from './enrol.js';
 import { enrolledOwner } from './enrolled-owner.fixture.js';
 import { fetchPolicy } from './fetch-policy.js';
-import { finishEnrolments } from './finish-enrolments.js';
+import { finishEnrolments, finishPromptEnrolments } from './finish-enrolments.js';
 import { ownerDefaults } from './life-events/owner-defaults.js';
 import { commitRenewal } from './changes/commit-renewal.js';
 
@@ -122,4 +123,15 @@ describe('when a renewal and a new backup wait for a guardian', () => {
     expect(await statuses({ ...device(), clock })).toEqual(['needs-owner', 'needs-owner']);
     expect(await versions()).toEqual([1]);
   });
+});
+
+it('waits for a guardian who is always slow, unless a check-up is to follow', async () => {
+  await expect(enrol(device(down), request())).rejects.toMatchObject(TOO_FEW);
+  const slow = device(async (sent, next) => {
+    if (sent.url.startsWith(federation.guardians[2]!.url)) await sleep(400);
+    return next(sent);
+  });
+  const impatient = { ...slow, patience: { ...slow.patience, spareMs: 0 } };
+  expect(await finishPromptEnrolments(impatient)).toMatchObject([{ status: 'waiting' }]);
+  expect(await statuses(impatient)).toEqual(['finished']);
 });

@@ -11,7 +11,7 @@ import {
   type DeviceState,
   type StoredEnrolment,
 } from '../core/index.js';
-import { beginOperation } from '../core/spare-time.js';
+import { beginOperation, waitingForAll } from '../core/spare-time.js';
 import { findObstacle, type RenewalObstacle } from './enrolment/stored-enrolment.js';
 import { resumeEnrolment } from './resume-enrolment.js';
 
@@ -64,7 +64,7 @@ export async function requirePrompt(context: ClientContext, pending: StoredEnrol
 /**
  * Resumes each enrolment or renewal of the last four weeks that failed because a guardian was unreachable or behind. It
  * needs all guardians, and leaves alone those that were cancelled or whose backup is deleted or taken over, on whichever device.
- * Call it when the app starts. While the device has a backup to check up, it does not wait for a slow guardian, and reports `waiting`.
+ * Call it when the app starts, after the check-up: it waits up to 45 seconds for a guardian who hangs.
  *
  * @example
  * ```ts
@@ -72,7 +72,12 @@ export async function requirePrompt(context: ClientContext, pending: StoredEnrol
  * ```
  * @returns one entry for each enrolment that was pending
  */
-export async function finishEnrolments(context: ClientContext): Promise<readonly EnrolmentAttempt[]> {
+export function finishEnrolments(context: ClientContext): Promise<readonly EnrolmentAttempt[]> {
+  return finishPromptEnrolments(waitingForAll(context));
+}
+
+/** As {@link finishEnrolments}, before a check-up. An enrolment that needs a slow guardian stays `waiting`. */
+export async function finishPromptEnrolments(context: ClientContext): Promise<readonly EnrolmentAttempt[]> {
   context = await beginOperation(context);
   const state = await readState(context);
   const attempts: EnrolmentAttempt[] = [];

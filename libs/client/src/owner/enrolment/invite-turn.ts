@@ -12,7 +12,7 @@ import {
 } from '../../core/index.js';
 import type { DeviceOwnerKey } from '../owner-key.js';
 
-/** A turn only orders honest devices, so a guardian who is late with it is not waited for. */
+/** A turn only orders honest devices, so a guardian who is late with it is waited for only briefly. */
 const ASKING = { step: 'check-currency', timeoutMs: 5000, retries: 1, graceMs: 500 } as const;
 const LEAVING = { step: 'check-currency', timeoutMs: 1000, retries: 0 } as const;
 const POLL_MS = 1000;
@@ -81,7 +81,11 @@ export class InviteTurn {
             throw error;
           },
         ),
-      { ...ASKING, need: Math.min(indexes.length, federation.config.size.approvalThreshold) },
+      {
+        ...ASKING,
+        need: Math.min(indexes.length, federation.config.size.approvalThreshold),
+        isEnough: (answers) => answers.length === indexes.length,
+      },
     );
     for (const outcome of outcomes) {
       const mayHaveTurn = outcome.kind === 'ok' ? outcome.value === 'open' : outcome.kind === 'skipped';
