@@ -71,7 +71,11 @@ export class DevNode {
       written = written.then(() => appendFile(log, `${line}\n`)).catch(ignoring('ENOENT'));
     };
     const never = new AbortController();
-    this.#running = await startNodeProgram(['--dir', this.plan.folder], onLog, never.signal, this.launch);
+    const running = await startNodeProgram(['--dir', this.plan.folder], onLog, never.signal, this.launch);
+    this.#running = running;
+    void running.ended.then(() => {
+      if (this.#running === running) this.#running = null;
+    });
   }
 
   /**
