@@ -6,6 +6,7 @@
  */
 export * from './api/connections.js';
 export * from './api/frame.js';
+export * from './api/federation-digest.js';
 export * from './api/known-parts.js';
 export * from './api/owner-mail.js';
 export * from './api/peer-copies.js';

@@ -1,5 +1,5 @@
 import { Button, Stack, Text } from '@mantine/core';
-import { useMutation, useQuery } from '@tanstack/react-query';
+import { useMutation } from '@tanstack/react-query';
 import { Icon, useNow } from '@wardkeep/ui';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -19,21 +19,11 @@ import { findingsOf, itemsOf } from './notices/findings.js';
 import { useCheckUp } from './use-check-up.js';
 import './list/list.css';
 
-/** How long a fetched federation config stays fresh. */
-const REFRESH_MS = 10 * 60_000;
-
 /** The backups with one set of guardians: a status line, the next step, and a row for each item. */
 export function FederationBackups({ federation, overview }: Omit<Listed, 'items'>): React.JSX.Element {
   const { t } = useTranslation('later');
   const { federationId } = federation;
   const { checkUp } = useCheckUp(federationId);
-  // Fetches new declarations and URLs. The client stores them, which updates the overview.
-  useQuery({
-    queryKey: ['refresh', federationId],
-    queryFn: ({ signal }) => portalClient().refreshFederation(federationId, { signal }),
-    staleTime: REFRESH_MS,
-    retry: false,
-  });
   const found = checkUp.data;
   const items = itemsOf({ federation, found }, overview);
   const listed = { federation, overview, items };

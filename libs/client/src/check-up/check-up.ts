@@ -39,7 +39,7 @@ import {
 import { confirmActs } from './confirm-acts.js';
 import { findAttendedRestores, deathReports, otherBackupsIn, otherReleasesIn, versionInForce } from './findings.js';
 import { hasUnconfirmedRelease, saveExposures } from './exposures.js';
-import { learnHome } from './learn-home.js';
+import { learnFederation } from './learn-federation.js';
 import { saveMove } from './unseen-move.js';
 import { beginOperation, waitingForAll } from '../core/spare-time.js';
 import { haveOtherKeys } from '../core/other-keys.js';
@@ -61,8 +61,8 @@ import { mayBeOutranked, reaffirmPolicy } from '../owner/reaffirm-policy.js';
  * whose responses were lost, or of a will whose wait is over. It resends vetoes that guardians may lack, confirms the
  * pending acts that they hold, and stores the releases that `answerRelease` answers.
  *
- * Once q guardians agree, it waits only briefly for the others, and reports them as `slow`. No claim that only they know can
- * have begun its waiting period. To hear them too, show this result and then call {@link checkUpFully}.
+ * Once q guardians agree, it waits only briefly for the others, and reports them as `slow`.
+ * To hear them too, show this result and then call {@link checkUpFully}.
  *
  * @example
  * ```ts
@@ -106,11 +106,7 @@ export async function checkUp(context: ClientContext, federationId?: FederationI
   const [firstKey] = perOwnerKey;
   const { size } = (firstKey?.federation ?? known).config;
   const responses = perOwnerKey.flatMap((each) => [...responsesIn(each.outcomes)]);
-  await learnHome(
-    context,
-    known.federationId,
-    responses.map(([, response]) => response),
-  );
+  await learnFederation(context, known.federationId, new Map(responses));
   const state = await readState(context);
   const otherBackups = perOwnerKey.flatMap((each) => otherBackupsIn(each.outcomes, state, size));
   const others = otherReleasesIn(responses, state, size);

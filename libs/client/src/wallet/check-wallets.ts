@@ -15,7 +15,6 @@ import { mailOf } from '../owner/confirm-mail.js';
 import { getOwnerKey } from '../owner/owner-key.js';
 import { readPlan } from '../owner/read-policy.js';
 import { unfinishedChangesIn } from '../owner/life-events/unfinished-changes.js';
-import { refreshFederation } from '../core/refresh-federation.js';
 import { beginOperation, waitingForAll } from '../core/spare-time.js';
 import { addSummaries } from './add-summaries.js';
 import { isMoot, sweepNotices } from './doubted-backups.js';
@@ -148,14 +147,10 @@ async function checkFederation(context: ClientContext, federationId: FederationI
     const aheadMs = result.clockCorrectedMs ?? result.clockAheadMs;
     if (aheadMs !== null) notices.push({ type: 'clock-wrong', federationId, aheadMs });
     if (result.mayBeOpened === true) notices.push({ type: 'may-be-opened', federationId });
-    const { config } = await openFederation(context, federationId);
+    const { config, membership, windingDown } = await openFederation(context, federationId);
     notices.push(...checkUpNotices(result, await readState(context), config));
     if (!result.isHeard)
       notices.push({ type: 'unchecked', federationId, code: result.unheardReason?.code ?? 'TOO_FEW_GUARDIANS' });
-    // Only a refresh, which needs q guardians, brings new addresses and wind-down declarations.
-    const responders = new Set(result.outcomes.flatMap(({ outcome, index }) => (outcome === 'ok' ? index : [])));
-    if (responders.size >= config.size.approvalThreshold) await refreshFederation(context, federationId);
-    const { membership, windingDown } = await openFederation(context, federationId);
     if (isWindingDown(collectWindingDown(windingDown, membership).keys(), membership))
       notices.push({ type: 'winding-down', federationId });
   } catch (error) {

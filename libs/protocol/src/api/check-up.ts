@@ -70,6 +70,8 @@ export const checkUpResponse = z.object({
   hasRecordGap: z.boolean().optional(),
   /** The app's home. It proves nothing: a device that knows another fetches the votes. Absent if there is none. */
   home: z.object({ url: z.string(), holder: z.string() }).optional(),
+  /** Of what can change within an epoch, such as addresses. A device that computes another fetches the federation. Absent with `only`. */
+  federationDigest: base64urlOf(32).optional(),
   /** Her items that this key does not hold, and that a claim has opened or taken over. Absent if there are none. */
   otherReleases: z
     .array(z.object({ claimId: statementIdField, backupId: base64urlOf(16) }))

@@ -11,6 +11,7 @@ import {
   type CheckUpResponse,
   type Membership,
   deletionTakesEffectAt,
+  digestOfFederation,
   statementIdField,
   versionsOf,
   hasRecordGap,
@@ -22,6 +23,8 @@ import { NonceRepository } from '../../../platform/nonces/nonce.repository.js';
 import { fromInput } from '../../../platform/problem/index.js';
 import { backupProblem } from '../storage/backup-problems.js';
 import { BackupRepository, type BackupRow } from '../storage/backup.repository.js';
+import { WindingDownService } from '../../federation/winding-down/winding-down.service.js';
+import { AnnouncementRepository } from '../../membership/announcement.repository.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { groupByBackup } from '../storage/stored-backup.js';
 import { VersionColumnsService } from '../storage/version-columns.service.js';
@@ -46,6 +49,8 @@ export class CheckUpService {
     private readonly claims: OwnerClaimsRegistry,
     private readonly channels: OwnerChannels,
     private readonly columns: VersionColumnsService,
+    private readonly announcements: AnnouncementRepository,
+    private readonly windingDown: WindingDownService,
   ) {}
 
   /**
@@ -108,6 +113,7 @@ export class CheckUpService {
       takeOvers,
       warnsByMail,
       ...(membership.own.home && { home: membership.own.home }),
+      ...(only === undefined && { federationDigest: await this.digestOf(membership) }),
       ...(withNames && { names: await this.claims.findNames(rows, lost) }),
       ...(overridden.length > 0 && { overridden }),
       ...(deleted.length > 0 && { deleted }),
@@ -118,6 +124,11 @@ export class CheckUpService {
     };
     const { mailCode: code } = request;
     return code === undefined ? response : { ...response, mailCode: await this.channels.sendCode(code, rows) };
+  }
+
+  private async digestOf(membership: Membership): Promise<string> {
+    const { declaredBy } = await this.windingDown.describe(membership);
+    return digestOfFederation(membership, await this.announcements.listAddresses(membership), declaredBy);
   }
 
   private async findPending(rows: readonly BackupRow[], backupId: string, membership: Membership) {

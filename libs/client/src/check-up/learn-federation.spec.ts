@@ -1,5 +1,6 @@
 import { beforeEach, expect, it } from '@jest/globals';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
+import { digestOfFederation } from '@wardkeep/protocol/internal';
 import {
   buildFederation,
   inMemoryNodes,
@@ -88,6 +89,26 @@ it('takes no home on the word of fewer than q', async () => {
 it('asks for no votes while guardians name the stored home', async () => {
   await checkUpNaming(OLD, votesFor(NEW, 2));
   expect(urlsIn((await stored()).home)).toEqual([OLD]);
+});
+
+it.each([
+  ['the stored federation', [], false],
+  ['a declaration that the device lacks', [1], true],
+])('fetches the federation only if a digest differs: %s', async (_, declared, isFetched) => {
+  const addresses = federation.config.guardians.map(({ index, contact }, at) => ({
+    index,
+    contact,
+    urls: [federation.guardians[at]!.url],
+  }));
+  const federationDigest = digestOfFederation(federation.membership, addresses, declared);
+  const paths = new Set<string>();
+  const recording: Fault = (sent, next) => {
+    paths.add(sent.path);
+    return next(sent);
+  };
+  const summarizing = lie('/v1/owner/check-up', (body: object) => ({ ...body, federationDigest }));
+  await checkUp(device(recording, summarizing));
+  expect(paths.has('/v1/federation')).toBe(isFetched);
 });
 
 it('completes a check-up although too few guardians confirm the federation', async () => {
