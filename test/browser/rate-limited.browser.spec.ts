@@ -3,7 +3,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
-import type { Browser, Page } from 'playwright-core';
+import type { Browser, Page, Route } from 'playwright-core';
 import { claimAs, enrolPerson, newIdentity } from '../e2e/support/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
 import * as steps from './harness/index.js';
@@ -37,6 +37,17 @@ afterAll(async () => {
 }, 30_000);
 
 const expectText = (page: Page, text: string | RegExp) => expect(page.getByText(text).first()).toBeVisible();
+const limitedFor = (seconds: number) => (route: Route) =>
+  route.fulfill({
+    status: 429,
+    contentType: 'application/problem+json',
+    headers: {
+      'Retry-After': String(seconds),
+      'Access-Control-Allow-Origin': '*',
+      'Access-Control-Expose-Headers': '*',
+    },
+    json: { type: 'about:blank', title: 'Too Many Requests', status: 429, code: 'RATE_LIMITED' },
+  });
 
 it('tells a claimant the wait, and lets her in with an admission code', async () => {
   const invite = federation.plainInvite();
@@ -57,17 +68,22 @@ it('tells a claimant the wait, and lets her in with an admission code', async ()
   await expect(page.getByRole('heading', { name: 'Call your guardians' })).toBeVisible();
 });
 
+it('tells an owner why her check-up waits, and shows it once her turn has come', async () => {
+  const { device } = await enrolPerson(federation);
+  const person = await steps.Person.with(browser);
+  await person.context.route('**/v1/owner/check-up', limitedFor(2));
+  const page = await steps.importDeviceState(person, federation.home, device);
+  await steps.goToPath(page, '/backups');
+  await expectText(page, 'Many people are asking your guardians at once.');
+  await reviewer.look(page, 'check-up-crowded');
+  await person.context.unrouteAll();
+  await expect(page.locator('[data-status=held]')).toBeVisible();
+});
+
 it('tells an owner why her guardians did not check for claims', async () => {
   const { device } = await enrolPerson(federation);
   const person = await steps.Person.with(browser);
-  await person.context.route('**/v1/owner/check-up', (route) =>
-    route.fulfill({
-      status: 429,
-      contentType: 'application/problem+json',
-      headers: { 'Retry-After': '600', 'Access-Control-Allow-Origin': '*', 'Access-Control-Expose-Headers': '*' },
-      json: { type: 'about:blank', title: 'Too Many Requests', status: 429, code: 'RATE_LIMITED' },
-    }),
-  );
+  await person.context.route('**/v1/owner/check-up', limitedFor(600));
   const page = await steps.importDeviceState(person, federation.home, device);
   await steps.goToPath(page, '/backups');
   await expectText(page, 'You can try again in 10 minutes.');

@@ -10,6 +10,7 @@ import type { CheckUpResult } from '@wardkeep/client/internal';
 import type { FederationView } from '@wardkeep/client/browser';
 import { useLocation } from 'react-router';
 import { portalClient } from '../device/client.js';
+import { noticingCrowd } from '../device/crowded-queries.js';
 import { renewPushAfterCheckUp } from '../offline-copy/push-query.js';
 import { checkUpPause, FRESH_MS } from './check-up-pause.js';
 import { checkUpInStages } from './late-answers.js';
@@ -23,7 +24,7 @@ async function askGuardians(
   queries: QueryClient,
   federationId: FederationView['federationId'],
 ): Promise<CheckUpResult> {
-  const found = await portalClient().checkUp(federationId);
+  const found = await noticingCrowd((options) => portalClient().checkUp(federationId, options));
   // The guardian's page leaves an old copy's subscription as it is, and has no worker for a new one.
   if (import.meta.env.MODE !== 'guardian-page') renewPushAfterCheckUp(queries, found.moved !== null);
   return found;

@@ -47,7 +47,7 @@ describe('when a page is left open', () => {
       asked.checks += 1;
       return { hasNews: hasNews(), pauseMs: 60_000 };
     };
-    show(new QueryObserver(queries, reportQuery(KEY, ask, Date.now())));
+    show(new QueryObserver(queries, reportQuery(KEY, ask)));
     if (isReachable) show(new QueryObserver(queries, newsQuery(KEY, check, 0)));
   }
 
@@ -74,6 +74,33 @@ describe('when a page is left open', () => {
     expect(asked.reports).toBe(2);
     await jest.advanceTimersByTimeAsync(HOUR_MS);
     expect(asked.reports * FULL_BYTES).toBeLessThanOrEqual(500_000);
+  });
+
+  it.each([
+    ['status', 10_000, (ask: () => Promise<PolledReport>) => reportQuery(KEY, ask)],
+    [
+      'check-up',
+      15_000,
+      (ask: () => Promise<unknown>) => ({
+        queryKey: KEY,
+        queryFn: () => ask().then(() => ({ isHeard: true })),
+        refetchInterval: checkUpPause,
+      }),
+    ],
+  ])('repeats a %s soon that fails for the first time after an hour', async (_, firstMs, queryOf) => {
+    let isReachable = true;
+    const ask = async () => {
+      asked.reports += 1;
+      if (!isReachable) throw new Error('too few guardians');
+      return REPORT;
+    };
+    show(new QueryObserver(queries, queryOf(ask) as never));
+    await jest.advanceTimersByTimeAsync(HOUR_MS);
+    isReachable = false;
+    await queries.refetchQueries();
+    asked.reports = 0;
+    await jest.advanceTimersByTimeAsync(firstMs + 1);
+    expect(asked.reports).toBe(1);
   });
 
   it.each([

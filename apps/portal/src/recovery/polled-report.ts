@@ -1,23 +1,18 @@
 /** The two queries of a page that waits: the report, and a small check for news that says when to fetch it again. */
 import { queryOptions } from '@tanstack/react-query';
 import { type ClaimNews, FIRST_PAUSE_MS } from '@wardkeep/client/internal';
-import { backOff } from '../device/back-off.js';
+import { backOff, hasFailed, type Pauses } from '../device/back-off.js';
 import { askBetweenTasks } from '../device/running-tasks.js';
 import { isPartialReport, PartialReportError, type PolledReport } from './partial-report.js';
 
-const RETRY_MS = [10_000, 5 * 60_000] as const;
+const RETRY: Pauses = [10_000, 5 * 60_000];
 
 type ReportKey = readonly [kind: 'claim' | 'join', claimId: string];
 
-/**
- * Lost responses never change the report, and neither does a fetch during a task. It is fetched again when she returns to the page.
- *
- * @param openedAt - when the page was opened
- */
+/** Lost responses never change the report, and neither does a fetch during a task. It is fetched again when she returns to the page. */
 export const reportQuery = <Report extends PolledReport>(
   queryKey: ReportKey,
   ask: (signal: AbortSignal) => Promise<Report>,
-  openedAt: number,
 ) =>
   queryOptions({
     queryKey,
@@ -28,8 +23,7 @@ export const reportQuery = <Report extends PolledReport>(
       if (isPartialReport(shown, latest)) throw new PartialReportError(latest);
       return latest;
     },
-    refetchInterval: ({ state: { error, errorUpdatedAt, dataUpdatedAt } }) =>
-      error !== null && backOff(errorUpdatedAt - Math.max(dataUpdatedAt, openedAt), RETRY_MS),
+    refetchInterval: (query) => backOff(query, hasFailed(query) ? RETRY : null),
   });
 
 /**

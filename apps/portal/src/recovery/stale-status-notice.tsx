@@ -4,6 +4,7 @@ import type { FederationView } from '@wardkeep/client/browser';
 import { isOtherKeysError } from '@wardkeep/client/internal';
 import { errorCode, ErrorNotice } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
+import { useIsCrowded } from '../device/crowded-queries.js';
 import { ReachGuardians } from '../links/reach-guardians.js';
 import { OtherKeysNotice } from '../shell/other-keys-notice.js';
 import { PartialReportError } from './partial-report.js';
@@ -16,7 +17,13 @@ export function StaleStatusNotice(props: {
 }): React.JSX.Element | null {
   const { t } = useTranslation();
   const { data, error } = props.status;
-  if (error === null) return null;
+  const isCrowded = useIsCrowded();
+  if (error === null)
+    return isCrowded ? (
+      <Text size="sm" c="dimmed" role="status">
+        {t('progress.crowded')}
+      </Text>
+    ) : null;
   if (isOtherKeysError(error)) return <OtherKeysNotice reader="claimant" />;
   const isUnreached = errorCode(error) === 'TOO_FEW_GUARDIANS';
   const isBusy = error instanceof PartialReportError && error.isBusy;

@@ -1,18 +1,20 @@
 import { useQuery, type UseQueryResult } from '@tanstack/react-query';
+import type { CallOptions } from '@wardkeep/client/browser';
 import type { ClaimStatusReport } from '@wardkeep/client/internal';
-import { useCallback, useState } from 'react';
+import { useCallback } from 'react';
 import { portalClient } from '../device/client.js';
+import { noticingCrowd } from '../device/crowded-queries.js';
 import type { PolledReport } from './partial-report.js';
 import { newsQuery, reportQuery } from './polled-report.js';
 
 /** Keeps a report that decides which screen is shown up to date. */
 export function usePolledReport<Report extends PolledReport>(
   queryKey: Parameters<typeof reportQuery>[0],
-  ask: (signal: AbortSignal) => Promise<Report>,
+  ask: (options: CallOptions) => Promise<Report>,
   isAsked: boolean,
 ): UseQueryResult<Report> {
-  const [openedAt] = useState(() => Date.now());
-  const report = useQuery({ ...reportQuery(queryKey, ask, openedAt), enabled: isAsked });
+  const askFor = (signal: AbortSignal) => noticingCrowd((options) => ask({ ...options, signal }));
+  const report = useQuery({ ...reportQuery(queryKey, askFor), enabled: isAsked });
   const check = (signal: AbortSignal) => portalClient().checkClaimNews(queryKey[1], { signal });
   useQuery({
     ...newsQuery(queryKey, check, report.dataUpdatedAt),
@@ -35,7 +37,7 @@ export function useClaimStatus(
 ): { readonly status: UseQueryResult<ClaimStatusReport>; readonly refresh: () => void } {
   const status = usePolledReport(
     ['claim', claimId],
-    (signal) => portalClient().claimStatus(claimId, { signal }),
+    (options) => portalClient().claimStatus(claimId, options),
     isAsked,
   );
   const { refetch } = status;

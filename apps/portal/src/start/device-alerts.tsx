@@ -7,6 +7,7 @@ import { NoSenderNotice } from '../backups/no-sender-notice.js';
 import { type Finding, findingsOf, wordingOf } from '../backups/notices/findings.js';
 import { type Notice, Ranked } from '../backups/notices/ranked.js';
 import { useChecked, useCheckUp } from '../backups/use-check-up.js';
+import { useIsCrowded } from '../device/crowded-queries.js';
 import { AlertLink } from './alert-link.js';
 
 /** The start page lists these among its tasks. */
@@ -24,9 +25,8 @@ function MovedLink({ federation }: FederationProps): React.JSX.Element | null {
 function CheckHint({ federation: { federationId, name, moved } }: FederationProps): React.JSX.Element | null {
   const { t } = useTranslation();
   const { checkUp } = useCheckUp(federationId);
-  return moved === undefined ? (
-    <Hint>{t(checkUp.isPending ? 'start.checking' : 'start.checked', { name })}</Hint>
-  ) : null;
+  const checking = useIsCrowded() ? 'progress.crowded' : 'start.checking';
+  return moved === undefined ? <Hint>{t(checkUp.isPending ? checking : 'start.checked', { name })}</Hint> : null;
 }
 
 /** Checks this device's backups with their guardians, and warns of claims and other findings. */

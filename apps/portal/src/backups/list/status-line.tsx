@@ -1,6 +1,7 @@
 import { ActionIcon, Text } from '@mantine/core';
 import { Icon, type IconName } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
+import { useIsCrowded } from '../../device/crowded-queries.js';
 import { useCheckUp } from '../use-check-up.js';
 import { type ListStatus, statusOf } from './item-state.js';
 import type { Listed } from './use-next-step.js';
@@ -23,6 +24,7 @@ export function StatusLine({
 }: Listed & { readonly isAlarmed: boolean }): React.JSX.Element {
   const { t } = useTranslation('later');
   const { checkUp } = useCheckUp(federation.federationId);
+  const isCrowded = useIsCrowded();
   const status = statusOf(items, !checkUp.isError && checkUp.data?.isHeard === true);
   const kind = isAlarmed && status.kind === 'held' ? 'partly' : status.kind;
   const { name, size } = federation;
@@ -31,7 +33,7 @@ export function StatusLine({
       <Icon name={ICONS[kind]} size={26} />
       <Text role="status" flex={1}>
         {checkUp.isPending
-          ? t('start.checking', { name })
+          ? t(isCrowded ? 'progress.crowded' : 'start.checking', { name })
           : t(`list.status.${kind}`, { ...status, all: size.guardians })}
       </Text>
       <ActionIcon

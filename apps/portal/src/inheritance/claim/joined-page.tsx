@@ -25,7 +25,7 @@ export default function JoinedPage(): React.JSX.Element {
   const join = overview.data?.joins.find((each) => each.claimId === claimId);
   const status = usePolledReport(
     ['join', claimId],
-    (signal) => portalClient().joinStatus(claimId, { signal }),
+    (options) => portalClient().joinStatus(claimId, options),
     join !== undefined,
   );
   if (overview.data === undefined) return overview.error === null ? <Waiting /> : <Problem error={overview.error} />;
