@@ -213,6 +213,29 @@ export const INVITE_LIVES: Readonly<Record<string, Script>> = {
     await expectHeld(life, second);
     expectThat(life, 'backups of the first phone', (await contentsOf(first))[1], 0);
   }),
+  'slip-admits-nobody-after-another-phone': script('3-of-5', async (life) => {
+    const code = await slip(life);
+    const first = await interrupted(life, code, (path, at) => path === STAGE && at > 2);
+    await pass(5);
+    const second = new Phone(life.federation);
+    second.loses = (path, at) => path !== '/v1/federation' && at < 2;
+    await enrol(second, code, WITHOUT_SPARE);
+    await pass(6);
+    // G1 and G2 now hold both versions, and only G3 knows that the first phone's receipt from him is void.
+    first.loses = (path, at) => path === STAGE && at > 1;
+    await outcomeOf(resumeEnrolment(first.context, undefined, WITHOUT_SPARE));
+    await pass(6);
+    await outcomeOf(resumeEnrolment(first.context, undefined, WITHOUT_SPARE));
+    expectThat(life, 'backups of the first phone', (await contentsOf(first))[1], 0);
+  }),
+  'slip-leaves-a-shared-phone-its-quota': script('2-of-3', async (life) => {
+    const [hers, open] = [await slip(life), await invite(life, 1)];
+    const shared = await interrupted(life, hers, (path) => path === COMMIT);
+    await enrol(shared, open, {}, PETER);
+    await pass(5);
+    await expectNext(life, hers, 'done');
+    expectThat(life, 'his next backup', await outcomeOf(enrol(shared, open, { label: 'other' }, PETER)), 'done');
+  }),
   'double-taps': script('3-of-4', async (life) => {
     const phone = new Phone(life.federation);
     const code = await slip(life);

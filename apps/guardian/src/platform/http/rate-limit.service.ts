@@ -41,8 +41,10 @@ const DEFAULT_RATES: Readonly<Record<string, Rate>> = Object.freeze({
   'claim-place': { perMinute: 20 / (30 * 24 * 60), burst: 20 },
   /** New claims without an admission code from a whole network, which one attacker may control. */
   'claim-network': { perMinute: 40 / (30 * 24 * 60), burst: 40 },
-  /** New claims by the holders of one invite or slip, from anywhere, once strangers have used up those of their address. */
+  /** New claims by the holders of one invite or slip in one network, once strangers have used up those of their address. */
   'claim-invite': { perMinute: 10 / (30 * 24 * 60), burst: 10 },
+  /** Uses that one invite or slip gets back from enrolments that were never finished. */
+  'invite-return': { perMinute: 20 / (30 * 24 * 60), burst: 20 },
 });
 
 /** Buckets that only bound load. The others also ration guesses or scarce capacity. */

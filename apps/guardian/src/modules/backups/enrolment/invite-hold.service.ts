@@ -11,7 +11,8 @@ import {
   type SealedConfig,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
-import { Database, type Reads, type Tx } from '../../../platform/database/index.js';
+import { Database, type Reads } from '../../../platform/database/index.js';
+import { RateLimitService } from '../../../platform/http/index.js';
 import { ProblemError } from '../../../platform/problem/index.js';
 import { type InviteRow, InvitesRepository } from '../../federation/invites/invites.repository.js';
 import { FederationService } from '../../membership/federation.service.js';
@@ -35,7 +36,12 @@ export interface Hold {
   readonly stagedAt: number;
   /** Whether this node knows the key only by this use. */
   readonly hasAdmittedKey: boolean;
+  /** Whether it has added a slip's quota to a key that this node knew before. */
+  readonly hasAddedQuota: boolean;
 }
+
+/** A dropped version leaves a row for good, so one use must not stage a quota's worth again and again. */
+const returnOf = ({ inviteId }: InviteRow) => [{ bucket: 'invite-return', payer: inviteId }];
 
 export const isUsedUp = (error: unknown): boolean => error instanceof ProblemError && error.code === 'INVITE_USED_UP';
 
@@ -58,12 +64,13 @@ export class InviteHoldService {
     private readonly owners: OwnerRepository,
     private readonly holdings: HoldingsService,
     private readonly retirement: RetirementService,
+    private readonly rates: RateLimitService,
   ) {}
 
-  /** By owner key, so that all guardians end the same enrolment first. */
+  /** The holds whose uses may come back. By owner key, so that all guardians end the same enrolment first. */
   async list(tokenKey: string): Promise<Hold[]> {
     const invite = await this.invites.findByToken(this.db, tokenKey);
-    return invite === null ? [] : this.listOf(this.db, invite);
+    return invite === null || !this.rates.canTakeAll(returnOf(invite)) ? [] : this.listOf(this.db, invite);
   }
 
   /**
@@ -105,7 +112,7 @@ export class InviteHoldService {
       const hasDropped = new Map([...held].map(([index, { dropped }]) => [index, dropped.includes(manifestId)]));
       return receiptsStanding(holders, hasDropped, config.size);
     };
-    const unmark = this.holdings.markCommitting(manifestId);
+    const unmark = this.holdings.mark('committed', [manifestId]);
     const first = await ask(BRIEFLY);
     const standing = first === 'unknown' ? await ask() : first;
     if (standing === 'standing') return;
@@ -115,11 +122,11 @@ export class InviteHoldService {
       : peersNotAsked('too few guardians have confirmed that they still hold this version');
   }
 
+  /** Also if another key has spent the slip since, because that is just when a signer has dropped this version. */
   private async isHeld(manifestId: string): Promise<boolean> {
     const inviteId = (await this.rows.find(this.db, manifestId))?.invite_id ?? null;
-    const invite = inviteId === null ? null : await this.invites.find(inviteId);
-    const holds = invite === null ? [] : await this.listOf(this.db, invite);
-    return holds.some((hold) => idsOf(hold).includes(manifestId));
+    const rows = inviteId === null ? [] : await this.rows.listUncommitted(this.db, inviteId, false);
+    return rows.some((row) => row.manifest_id === manifestId);
   }
 
   private async listOf(reader: Reads, invite: InviteRow): Promise<Hold[]> {
@@ -130,30 +137,27 @@ export class InviteHoldService {
       const versions = rows.filter((row) => row.owner_key === ownerKey);
       const owner = await this.owners.find(reader, ownerKey);
       const bytes = versions.reduce((sum, row) => sum + (row.status === 'staged' ? row.stored_bytes : 0), 0);
+      const hasAddedQuota = owner?.invite_id !== invite.inviteId;
       // A key stays charged for a backup that another key has taken over.
-      const hasAdmittedKey = owner?.invite_id === invite.inviteId && owner.used_bytes === bytes;
+      const hasAdmittedKey = !hasAddedQuota && owner.used_bytes === bytes;
       const stagedAt = Math.max(...versions.map((row) => row.staged_at));
-      if (isSlip || hasAdmittedKey) holds.push({ invite, ownerKey, versions, stagedAt, hasAdmittedKey });
+      if (isSlip || hasAdmittedKey) holds.push({ invite, ownerKey, versions, stagedAt, hasAdmittedKey, hasAddedQuota });
     }
     return holds;
   }
 
-  /** Drops the versions, and frees the use only if no guardian has begun to commit one of them by then. */
+  /** Reports the versions as dropped, and really drops them and frees the use only if no guardian has begun to commit one by then. */
   private async reclaimOne(lapsed: readonly Hold[]): Promise<void> {
     const membership = await this.federation.current();
     if (isKeptAfterRestore(memoryOf(membership), this.clock.now())) return;
     const hold = await this.findUncommitted(lapsed, membership.current);
     if (hold === undefined) return;
-    const isDropped = await this.changeHold(hold, async (tx) => {
-      for (const id of idsOf(hold)) await this.retirement.retire(tx, id, 'staged', 'superseded', this.clock.now());
-    });
-    if (!isDropped || (await this.findUncommitted([hold], membership.current)) === undefined) return;
-    await this.changeHold(hold, async (tx, { invite, ownerKey, hasAdmittedKey }) => {
-      for (const id of idsOf(hold)) await this.rows.drop(tx, id);
-      if (hasAdmittedKey) await this.owners.drop(tx, ownerKey);
-      else await this.owners.lowerQuota(tx, ownerKey, invite.quotaBytes);
-      await this.invites.returnUse(tx, invite.inviteId);
-    });
+    const unmark = this.holdings.mark('dropped', idsOf(hold));
+    try {
+      if ((await this.findUncommitted([hold], membership.current)) !== undefined) await this.drop(hold);
+    } finally {
+      unmark();
+    }
   }
 
   /** Peers refuse a request from a node whose clock is wrong, so their responses also confirm that the hold has lapsed. */
@@ -163,14 +167,21 @@ export class InviteHoldService {
     return holds.find((hold) => idsOf(hold).every((id) => isCommittedNowhere(id, held, config.size)));
   }
 
-  /** @returns False, without a change, if the key has staged or committed a version since the hold was read. */
-  private changeHold(hold: Hold, change: (tx: Tx, latest: Hold) => Promise<void>): Promise<boolean> {
+  /** Changes nothing if the key has staged or committed a version since the hold was read. */
+  private drop(hold: Hold): Promise<void> {
+    const { invite, ownerKey } = hold;
     return this.db.write(async (tx) => {
       await this.freeze.requireNotFrozen(tx);
-      const latest = (await this.listOf(tx, hold.invite)).find(({ ownerKey }) => ownerKey === hold.ownerKey);
-      if (latest?.versions.length !== hold.versions.length || latest.stagedAt !== hold.stagedAt) return false;
-      await change(tx, latest);
-      return true;
+      const latest = (await this.listOf(tx, invite)).find((each) => each.ownerKey === ownerKey);
+      if (latest?.versions.length !== hold.versions.length || latest.stagedAt !== hold.stagedAt) return;
+      for (const id of idsOf(hold)) {
+        await this.retirement.retire(tx, id, 'staged', 'superseded', this.clock.now());
+        await this.rows.drop(tx, id);
+      }
+      if (latest.hasAdmittedKey) await this.owners.drop(tx, ownerKey);
+      if (latest.hasAddedQuota) await this.owners.lowerQuota(tx, ownerKey, invite.quotaBytes);
+      await this.invites.returnUse(tx, invite.inviteId);
+      this.rates.takeAll(returnOf(invite));
     });
   }
 }

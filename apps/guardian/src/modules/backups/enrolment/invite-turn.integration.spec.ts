@@ -56,6 +56,32 @@ describeOnBothEngines('when devices ask for turns at an invite with two uses', (
     expect([await ask('cy'), await look()]).toEqual(['INVITE_HELD', 'INVITE_HELD']);
   });
 
+  /** Peers that have committed nothing until they have been asked this often. */
+  function commitAfter(asks: number): void {
+    const asked = new Map<number, number>();
+    node.peers.answer = async (index, _, content) => {
+      asked.set(index, (asked.get(index) ?? 0) + 1);
+      const committed = asked.get(index)! > asks ? (content as { manifestIds: string[] }).manifestIds : [];
+      return { committed, intact: committed };
+    };
+  }
+
+  it('keeps the shares of a version whose commit begins while the peers are asked', async () => {
+    for (const name of ['ada', 'bo']) await stage(name);
+    node.clock.time += 5 * MINUTE;
+    commitAfter(1);
+    expect([await ask('cy'), await node.count('backups', "status = 'staged'")]).toEqual(['INVITE_HELD', 2]);
+  });
+
+  it('gives twenty uses back, so that their holder cannot fill the disk with dropped versions', async () => {
+    commitAfter(Infinity);
+    for (let at = 0; at < 2 + 20; at++) {
+      await stage(`key ${String(at)}`);
+      node.clock.time += 5 * MINUTE;
+    }
+    expect([await ask('cy'), await look()]).toEqual(['INVITE_USED_UP', 'INVITE_USED_UP']);
+  });
+
   it('drops nothing for a caller without the token, or while a guardian is silent', async () => {
     for (const name of ['ada', 'bo']) await stage(name);
     node.clock.time += 5 * MINUTE;

@@ -21,14 +21,21 @@ type HeldByGuardian = ReadonlyMap<GuardianIndex, Held>;
 /** The time before which t counted copies hold everything that was saved; null if no t copies combine. */
 type CopiesDate = () => Promise<number | null>;
 
-/** Longer than any request that commits. */
-const COMMITTING_MS = 60_000;
+/** What a node is about to do with some versions. */
+interface Mark {
+  readonly as: 'committed' | 'dropped';
+  readonly manifestIds: readonly string[];
+  readonly until: number;
+}
+
+/** Longer than any request that commits or drops. */
+const MARK_MS = 60_000;
 
 /** Finds out which guardians, and which of their copies, hold some versions. */
 @Injectable()
 export class HoldingsService {
   #copiesDate: CopiesDate | null = null;
-  readonly #committing = new Set<{ readonly manifestId: string; readonly until: number }>();
+  readonly #marks = new Set<Mark>();
 
   constructor(
     private readonly db: Database,
@@ -49,27 +56,30 @@ export class HoldingsService {
 
   async listOwn(manifestIds: readonly string[]): Promise<Held> {
     const { epoch } = (await this.federation.current()).current;
-    const marks = [...this.#committing].filter(({ until }) => performance.now() < until);
-    const committing = manifestIds.filter((id) => marks.some(({ manifestId }) => manifestId === id));
+    const marks = [...this.#marks].filter(({ until }) => performance.now() < until);
+    const withMarked = (as: Mark['as'], stored: readonly string[]): string[] =>
+      manifestIds.filter(
+        (id) => stored.includes(id) || marks.some((mark) => mark.as === as && mark.manifestIds.includes(id)),
+      );
     const [{ committed, intact }, dropped] = await together([
       this.versions.listHeld(this.db, manifestIds, epoch),
       this.versions.listAbandoned(this.db, manifestIds),
     ]);
-    return { committed: [...new Set([...committed, ...committing])], intact, dropped };
+    return { committed: withMarked('committed', committed), intact, dropped: withMarked('dropped', dropped) };
   }
 
   /**
-   * Reports a version as committed while its commit is checked with the peers and stored. A peer that drops the version meanwhile
-   * then either says so in that check, or hears of the commit.
+   * Reports versions as committed or dropped before they are. A node marks first and then asks its peers, so of a commit and a drop
+   * that overlap, at least one hears of the other and gives way.
    *
-   * @returns A function to call if the commit is refused.
+   * @returns A function that ends the mark.
    */
-  markCommitting(manifestId: string): () => void {
+  mark(as: Mark['as'], manifestIds: readonly string[]): () => void {
     const now = performance.now();
-    for (const old of this.#committing) if (old.until <= now) this.#committing.delete(old);
-    const mark = { manifestId, until: now + COMMITTING_MS };
-    this.#committing.add(mark);
-    return () => this.#committing.delete(mark);
+    for (const old of this.#marks) if (old.until <= now) this.#marks.delete(old);
+    const mark = { as, manifestIds, until: now + MARK_MS };
+    this.#marks.add(mark);
+    return () => this.#marks.delete(mark);
   }
 
   /** Guardians that give no valid response are left out. */
