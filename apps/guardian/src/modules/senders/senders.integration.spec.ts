@@ -23,6 +23,7 @@ import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.
 import { describeOnBothEngines } from '../../testing/databases.js';
 import { call } from '../../testing/test-node.js';
 import { OwnerRepository } from '../backups/storage/owner.repository.js';
+import { IntakeLimitService } from '../claims/intake/intake-limit.service.js';
 import { PauseLinkService } from '../claims/pause/pause-link.service.js';
 import { type InviteRow, InvitesRepository } from '../federation/invites/invites.repository.js';
 import { SendersModule } from './senders.module.js';
@@ -197,6 +198,11 @@ describeOnBothEngines('many people at one address', (databases) => {
       return (await send('POST', path, { claim: claim.text, parcels, admissionCode })).status;
     };
     const slip = await addInvite('slip', { used: 1, expiresAt: 1 });
+    // Another holder of the token, elsewhere.
+    const sender = { kind: 'invite', id: 'slip', isProven: () => true } as const;
+    const elsewhere = () => node.get(IntakeLimitService).admit(undefined, '198.51.100.1', sender);
+    for (let times = 0; times < 20 + 10; times++) await elsewhere();
+    await expect(elsewhere()).rejects.toMatchObject({ code: 'RATE_LIMITED' });
     const statuses = [];
     for (let times = 0; times < 11; times++) statuses.push(await open(slip));
     expect(statuses).toEqual([...Array<number>(10).fill(201), 429]);

@@ -26,9 +26,9 @@ const setUp = (behindProxy = false) => {
   const refused = (address: string, times: number): number =>
     Array.from({ length: times }, () => connect(address)).filter(({ isRefused }) => isRefused).length;
   /** Starts a request, and returns a function that finishes its response. */
-  const request = (socket: FakeSocket): (() => void) => {
+  const request = (socket: FakeSocket, ...ips: string[]): (() => void) => {
     const response = new EventEmitter();
-    server.emit('request', { socket }, response);
+    server.emit('request', { socket, ips }, response);
     return () => void response.emit('finish');
   };
   return { limits, connect, refused, request };
@@ -90,9 +90,14 @@ describe('when there are too many connections', () => {
     expect(connect('192.0.2.1').isRefused).toBe(true);
   });
 
-  it('closes none of a proxy’s busy connections, which carry other clients’ requests', () => {
-    const { connect } = setUp(true);
-    const open = Array.from({ length: 1100 }, () => connect('10.0.0.1'));
-    expect(open.map(({ isRefused }) => isRefused)).toEqual(open.map((_, at) => at >= 1000));
+  it.each([
+    ['the oldest request of the client who is furthest over his share', 4, 0],
+    ['no request while each client keeps to his share', 10, 1000],
+  ])('behind a proxy, closes %s', (_, clients, closed) => {
+    const { connect, request } = setUp(true);
+    const open = Array.from({ length: 1000 }, () => connect('10.0.0.1'));
+    for (const [at, socket] of open.entries()) request(socket, `192.0.2.${String(at % clients)}`);
+    open.push(connect('10.0.0.1'));
+    expect(open.flatMap(({ isRefused }, at) => (isRefused ? at : []))).toEqual([closed]);
   });
 });

@@ -1,8 +1,9 @@
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import { lruCache } from '@wardkeep/crypto/internal';
+import type { Request } from 'express';
 import type { NodeConfig } from '../config/node-config.js';
-import { peerOf } from './client-address.js';
+import { callerOf, peerOf } from './client-address.js';
 import { guardPipelining } from './pipelining.js';
 import { matchProxies } from './trusted-proxies.js';
 
@@ -10,7 +11,7 @@ import { matchProxies } from './trusted-proxies.js';
 const MAX_CONNECTIONS = 1000;
 /** Additional connections reserved for addresses from which peers have authenticated. */
 const PEERS_RESERVE = 200;
-/** An address can have more only while the listener has room. A trusted proxy must enforce its own limit. */
+/** An address can have more only while the listener has room. Behind a trusted proxy, its requests in progress count. */
 const SHARE_PER_ADDRESS = 100;
 /** Maximum peer addresses to track; more than a federation uses. */
 const MAX_PEERS = 256;
@@ -52,7 +53,12 @@ export class ConnectionLimits {
       }
       open.total += 1;
       socket.once('close', () => (open.total -= 1));
-      if (!isProxy(socket.remoteAddress)) trackAddress(open, socket, address);
+      if (!isProxy(socket.remoteAddress)) socket.once('close', trackAddress(open, socket, address));
+    });
+    server.on('request', (request: Request, response: ServerResponse) => {
+      // A request that was shed has never reached Express, which reads the forwarded address.
+      if (!response.writableEnded && isProxy(request.socket.remoteAddress))
+        response.once('close', trackAddress(open, request.socket, callerOf(request)));
     });
   }
 
@@ -75,12 +81,13 @@ export class ConnectionLimits {
   }
 }
 
-function trackAddress({ byAddress }: Connections, socket: Socket, address: string): void {
+/** @returns A function that ends the tracking. */
+function trackAddress({ byAddress }: Connections, socket: Socket, address: string): () => void {
   const sockets = byAddress.get(address) ?? new Set();
   byAddress.set(address, sockets.add(socket));
-  socket.once('close', () => {
+  return () => {
     if (sockets.delete(socket) && sockets.size === 0) byAddress.delete(address);
-  });
+  };
 }
 
 /** Closes the longest-idle connection, or else the oldest one of the address that is furthest over its share. */

@@ -83,7 +83,8 @@ export function runQueued(request: Request, handle: () => Promise<unknown>): Pro
   const priority = priorityOf(request.method, path);
   if (priority === null) return handle();
   const isVeto = path === carry.path && VETO_REQUEST.safeParse(request.body).success;
-  return context.queue.run(isVeto ? 'veto' : priority, callerOf(request), (slot) => {
+  // Forged vetoes from her own address must not take the places of a proven sender's.
+  return context.queue.run(isVeto ? 'veto' : priority, context.sender?.id ?? callerOf(request), (slot) => {
     if (context.payload !== undefined && !request.complete) context.payload = receiveOutside(slot, context.payload);
     return handle();
   });

@@ -105,7 +105,9 @@ export class IntakeLimitService {
       { bucket: 'claim-place', payer: address },
       { bucket: 'claim-network', payer: networkOf(address) },
     ];
-    const ofInvite = sender?.kind === 'invite' ? [[{ bucket: 'claim-invite', payer: sender.id }]] : [];
+    // Separate in each network, so that a stranger with an open invite's link cannot use it up from elsewhere.
+    const ofInvite =
+      sender?.kind === 'invite' ? [[{ bucket: 'claim-invite', payer: `${sender.id} at ${networkOf(address)}` }]] : [];
     const charges = [ofAddress, ...ofInvite].find((each) => this.rates.canTakeAll(each)) ?? ofAddress;
     this.rates.takeAll(charges, { challenge: this.clock.now() });
   }
