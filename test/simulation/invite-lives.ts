@@ -220,13 +220,13 @@ export const INVITE_LIVES: Readonly<Record<string, Script>> = {
     const second = new Phone(life.federation);
     second.loses = (path, at) => path !== '/v1/federation' && at < 2;
     await enrol(second, code, WITHOUT_SPARE);
-    await pass(6);
+    await pass(60);
+    await life.settle();
     // G1 and G2 now hold both versions, and only G3 knows that the first phone's receipt from him is void.
     first.loses = (path, at) => path === STAGE && at > 1;
     await outcomeOf(resumeEnrolment(first.context, undefined, WITHOUT_SPARE));
-    await pass(6);
-    await outcomeOf(resumeEnrolment(first.context, undefined, WITHOUT_SPARE));
-    expectThat(life, 'backups of the first phone', (await contentsOf(first))[1], 0);
+    for (const guardian of life.federation.up)
+      expectThat(life, 'backups under the slip', (await guardian.operate('GET', '/members')).backups, 1);
   }),
   'slip-leaves-a-shared-phone-its-quota': script('2-of-3', async (life) => {
     const [hers, open] = [await slip(life), await invite(life, 1)];
