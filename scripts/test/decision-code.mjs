@@ -14,4 +14,4 @@ export const DECISION_CODE = Object.freeze(
 );
 
 /** The percentage of its mutants that tests must kill. */
-export const REQUIRED_SCORE = 90;
+export const REQUIRED_SCORE = 95;
