@@ -3,7 +3,7 @@ import { z } from '@start9labs/start-sdk';
 import { addressesFile, parseAddresses } from './addresses';
 import { IMAGE, MOUNTS } from './container';
 import { i18n } from './i18n';
-import { ADMIN, PORTAL } from './interfaces';
+import { ADMIN, PUBLIC_NODE } from './interfaces';
 import { sdk } from './sdk';
 
 const ACTION = { warning: null, group: null, visibility: 'enabled' } as const;
@@ -20,7 +20,7 @@ export const setAddresses = sdk.Action.withInput(
     allowedStatuses: 'any',
   },
   sdk.InputSpec.of({
-    publicUrl: sdk.Value.text({ ...PORTAL, ...REQUIRED, placeholder: 'https://guardian.example' }),
+    publicUrl: sdk.Value.text({ ...PUBLIC_NODE, ...REQUIRED, placeholder: 'https://guardian.example' }),
     adminUrl: sdk.Value.text({ ...ADMIN, ...REQUIRED, placeholder: 'https://admin.guardian.example' }),
   }),
   () => addressesFile.read().once(),

@@ -1,7 +1,7 @@
 import { setupI18n } from '@start9labs/start-sdk';
 
 const SPANISH = {
-  Portal: 'Portal',
+  'Public node': 'Nodo público',
   'For owners, heirs and other guardians. It needs a public domain.':
     'Para titulares, herederos y otros guardianes. Necesita un dominio público.',
   'Admin app': 'Administración',

@@ -29,7 +29,7 @@ export const main = sdk.setupMain(async ({ effects }) => {
       subcontainer,
       exec: { command: ['wardkeep-guardian', 'start'], env, sigtermTimeout: 30_000 },
       ready: {
-        display: i18n('Portal'),
+        display: i18n('Public node'),
         gracePeriod: 60_000,
         fn: () =>
           sdk.healthCheck.checkWebUrl(effects, `http://127.0.0.1:${PUBLIC_PORT}/health/live`, {
