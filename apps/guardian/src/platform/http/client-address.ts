@@ -37,8 +37,15 @@ export function networkOf(subscriber: string): string {
  * unparsable or loopback is attributed to the proxy, and never counts as loopback.
  */
 export function callerOf(request: Request): string {
-  const peer = peerOf(request);
-  const [forwarded] = request.ips;
+  return callerAt(peerOf(request), request.ips[0]);
+}
+
+/** As {@link callerOf}, for a request from a trusted proxy that Express has not seen yet. */
+export function forwardedCallerOf(request: IncomingMessage): string {
+  return callerAt(peerOf(request), request.headers['x-forwarded-for']?.toString().split(',').at(-1));
+}
+
+function callerAt(peer: string, forwarded: string | undefined): string {
   if (forwarded === undefined) return peer;
   const subscriber = subscriberOf(forwarded.trim());
   return subscriber === null || isLoopback(subscriber) ? `behind ${peer}` : subscriber;

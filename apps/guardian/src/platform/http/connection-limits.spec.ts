@@ -26,9 +26,9 @@ const setUp = (behindProxy = false) => {
   const refused = (address: string, times: number): number =>
     Array.from({ length: times }, () => connect(address)).filter(({ isRefused }) => isRefused).length;
   /** Starts a request, and returns a function that finishes its response. */
-  const request = (socket: FakeSocket, ...ips: string[]): (() => void) => {
+  const request = (socket: FakeSocket, forwarded?: string): (() => void) => {
     const response = new EventEmitter();
-    server.emit('request', { socket, ips }, response);
+    server.emit('request', { socket, headers: { 'x-forwarded-for': forwarded } }, response);
     return () => void response.emit('finish');
   };
   return { limits, connect, refused, request };
@@ -96,7 +96,8 @@ describe('when there are too many connections', () => {
   ])('behind a proxy, closes %s', (_, clients, closed) => {
     const { connect, request } = setUp(true);
     const open = Array.from({ length: 1000 }, () => connect('10.0.0.1'));
-    for (const [at, socket] of open.entries()) request(socket, `192.0.2.${String(at % clients)}`);
+    for (const [at, socket] of open.entries())
+      request(socket, `10.9.9.${String(at % 250)}, 192.0.2.${String(at % clients)}`);
     open.push(connect('10.0.0.1'));
     expect(open.flatMap(({ isRefused }, at) => (isRefused ? at : []))).toEqual([closed]);
   });

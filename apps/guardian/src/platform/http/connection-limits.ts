@@ -1,9 +1,8 @@
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import { lruCache } from '@wardkeep/crypto/internal';
-import type { Request } from 'express';
 import type { NodeConfig } from '../config/node-config.js';
-import { callerOf, peerOf } from './client-address.js';
+import { forwardedCallerOf, peerOf } from './client-address.js';
 import { guardPipelining } from './pipelining.js';
 import { matchProxies } from './trusted-proxies.js';
 
@@ -55,10 +54,9 @@ export class ConnectionLimits {
       socket.once('close', () => (open.total -= 1));
       if (!isProxy(socket.remoteAddress)) socket.once('close', trackAddress(open, socket, address));
     });
-    server.on('request', (request: Request, response: ServerResponse) => {
-      // A request that was shed has never reached Express, which reads the forwarded address.
-      if (!response.writableEnded && isProxy(request.socket.remoteAddress))
-        response.once('close', trackAddress(open, request.socket, callerOf(request)));
+    server.on('request', (request: IncomingMessage, response: ServerResponse) => {
+      if (isProxy(request.socket.remoteAddress))
+        response.once('close', trackAddress(open, request.socket, forwardedCallerOf(request)));
     });
   }
 

@@ -83,11 +83,17 @@ export function runQueued(request: Request, handle: () => Promise<unknown>): Pro
   const priority = priorityOf(request.method, path);
   if (priority === null) return handle();
   const isVeto = path === carry.path && VETO_REQUEST.safeParse(request.body).success;
-  // Forged vetoes from her own address must not take the places of a proven sender's.
-  return context.queue.run(isVeto ? 'veto' : priority, context.sender?.id ?? callerOf(request), (slot) => {
+  return context.queue.run(isVeto ? 'veto' : priority, clientOf(request), (slot) => {
     if (context.payload !== undefined && !request.complete) context.payload = receiveOutside(slot, context.payload);
     return handle();
   });
+}
+
+/** An invited owner has places of her own at each address, which neither forged vetoes there nor a thief elsewhere can take. */
+function clientOf(request: Request): string {
+  const { sender } = contextOf(request);
+  const address = callerOf(request);
+  return sender?.kind === 'owner' && sender.isSelfMade !== true ? `${sender.id} at ${address}` : address;
 }
 
 function receiveOutside(slot: Slot, payload: Payload): Payload {

@@ -74,7 +74,7 @@ export class RequestQueue {
   /**
    * Runs a request's work when its turn comes.
    *
-   * @param client - The proven sender, or else the address from `callerOf`.
+   * @param client - Whose places for vetoes it takes: an address, or an owner there.
    * @throws ProblemError `OVERLOADED`, before any of the work has run.
    */
   async run<T>(priority: Priority, client: string, work: (slot: Slot) => Promise<T>): Promise<T> {
