@@ -1,8 +1,9 @@
 // @tier full
 /** "My backups" on a phone, for an owner with three items and several things left to do. */
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
+import { changeState } from '@wardkeep/client/internal';
 import type { Browser, Page } from 'playwright-core';
-import { claimAs, newIdentity, untilReplicated } from '../e2e/support/claims/index.js';
+import { claimAs, enrolPerson, newIdentity, untilReplicated } from '../e2e/support/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
 import * as steps from './harness/index.js';
 import { leaveItem } from './harness/leave-item.js';
@@ -129,6 +130,26 @@ it('confirms the veto on the screen, and again after a reload', async () => {
   expect(y > 0 && y < PHONE.height).toBe(true);
   await page.reload();
   await expect(page.getByText('Claim stopped')).toBeVisible();
+});
+
+it('ends the task to review her backups without fetching the federation', async () => {
+  const { device } = await enrolPerson(federation);
+  await changeState(device, (state) => ({
+    ...state,
+    federations: state.federations.map((each) => ({ ...each, checkedAt: Date.now() - 91 * 86_400_000 })),
+  }));
+  const person = await steps.Person.with(browser);
+  const hers = await steps.importDeviceState(person, federation.home, device);
+  await steps.goToPath(hers, '/');
+  const paths: string[] = [];
+  person.context.on('request', (request) => paths.push(new URL(request.url()).pathname));
+  const task = hers.getByRole('link', { name: /^Review your backups/ });
+  await task.click();
+  await expect(hers.locator('[data-status=held]')).toBeVisible();
+  await steps.goToPath(hers, '/');
+  await expect(hers.getByText(/has no claims to warn you about/)).toBeVisible();
+  await task.waitFor({ state: 'detached' });
+  expect([paths.includes('/v1/owner/check-up'), paths.includes('/v1/federation')]).toEqual([true, false]);
 });
 
 it('found no overflow, axe violation or browser error', () => {

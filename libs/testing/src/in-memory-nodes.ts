@@ -1,6 +1,7 @@
 /** In-memory guardians that verify, store and prove backups like real ones, and can reshare them. */
 import { systemRng } from '@wardkeep/crypto/internal';
 import {
+  digestOfFederation,
   parseEnvelope,
   parseEnvelopeOf,
   proveHeld,
@@ -154,7 +155,16 @@ function scriptOf(federation: TestFederation, index: number, played: PlayedGuard
         epochPart.text,
         policy,
       ]);
-      return { health: health.text, statements, claims: [], deaths: [], takeOvers: [], warnsByMail: [] };
+      const federationDigest = digestOfFederation(federation.membership, addressesOf(federation), []);
+      return {
+        health: health.text,
+        statements,
+        federationDigest,
+        claims: [],
+        deaths: [],
+        takeOvers: [],
+        warnsByMail: [],
+      };
     },
     carry: ({ statements }: SubmitStatementsRequest) => {
       const results = statements.map((each) => {
@@ -169,3 +179,11 @@ function scriptOf(federation: TestFederation, index: number, played: PlayedGuard
     },
   };
 }
+
+/** How the guardians of a test federation are reached. */
+export const addressesOf = (federation: TestFederation) =>
+  federation.config.guardians.map(({ index, contact }) => ({
+    index,
+    contact,
+    urls: [guardianAt(federation, index).url],
+  }));

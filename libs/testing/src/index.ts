@@ -16,7 +16,7 @@ export { announceUrls, buildGuardian, type TestGuardian } from './guardian.js';
 export { agreeConfig, commitTo, nextEpoch, quorumOf, type AgreedConfig, type EpochChoices } from './next-epoch.js';
 export { originOf } from './origins.js';
 export { openParcels, reshare, type HeldBackup, type Reshared } from './reshare.js';
-export { inMemoryNodes, type InMemoryNodes } from './in-memory-nodes.js';
+export { addressesOf, inMemoryNodes, type InMemoryNodes } from './in-memory-nodes.js';
 export { MEMORY_STORAGE_FORM, MemoryStorage } from './memory-storage.js';
 export { seededRng } from './rng.js';
 export { sampleStatements } from './samples.js';

@@ -12,7 +12,6 @@ import {
   join,
   listUnreachableGuardians,
   memoryStore,
-  refreshFederation,
 } from '@wardkeep/client/internal';
 import { type IdentityInput, kemDigestsOf, LIVENESS_PATH } from '@wardkeep/protocol/internal';
 import { MEMORABLE, secret } from '../enrolment/person.js';
@@ -79,7 +78,7 @@ export class Phone {
   async lookAtBackups(readingMs: number): Promise<void> {
     await this.#checkUp();
     await sleep(readingMs);
-    await Promise.all([this.#checkUp(), refreshFederation(this.#device)]);
+    await this.#checkUp();
   }
 
   close(): void {

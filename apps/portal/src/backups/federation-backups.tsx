@@ -46,6 +46,13 @@ export function FederationBackups({ federation, overview }: Omit<Listed, 'items'
     networkMode: 'always',
   });
   useEffect(() => (isMoveSeen ? () => forgetMove() : undefined), [isMoveSeen, forgetMove]);
+  // If this fails, the start page only goes on asking her to review.
+  const { mutate: recordReview } = useMutation({
+    mutationFn: () => portalClient().recordReview(federationId),
+    networkMode: 'always',
+  });
+  const isHeard = found?.isHeard === true;
+  useEffect(() => (isHeard ? recordReview() : undefined), [isHeard, recordReview]);
   return (
     <Stack gap="md">
       {items.length < overview.backups.length ? (

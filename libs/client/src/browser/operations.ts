@@ -65,6 +65,8 @@ export const OPERATIONS = {
   checkUpFully: shared(1),
   /** Ends the federation's `moved`, once the owner has seen it. */
   forgetMove: shared(1),
+  /** Ends the task to review her backups. */
+  recordReview: shared(1),
   /** Notes which home her kit or her letters now name. */
   recordPrinting: shared(3),
   recordKit: shared(1),

@@ -30,6 +30,7 @@ export { checkUp, checkUpFully } from '../check-up/check-up.js';
 export { findAppHome } from '../device/find-app-home.js';
 export { forgetMove } from '../check-up/unseen-move.js';
 export { recordKit, recordPrinting } from '../device/printed-papers.js';
+export { recordReview } from '../device/record-review.js';
 export { listUnfinishedChanges } from '../owner/life-events/unfinished-changes.js';
 export { readPolicy } from '../owner/read-policy.js';
 export { veto, vetoFromWarning } from '../owner/veto.js';

@@ -2,6 +2,7 @@ import { beforeEach, expect, it } from '@jest/globals';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { digestOfFederation } from '@wardkeep/protocol/internal';
 import {
+  addressesOf,
   buildFederation,
   inMemoryNodes,
   movedFederation,
@@ -95,12 +96,7 @@ it.each([
   ['the stored federation', [], false],
   ['a declaration that the device lacks', [1], true],
 ])('fetches the federation only if a digest differs: %s', async (_, declared, isFetched) => {
-  const addresses = federation.config.guardians.map(({ index, contact }, at) => ({
-    index,
-    contact,
-    urls: [federation.guardians[at]!.url],
-  }));
-  const federationDigest = digestOfFederation(federation.membership, addresses, declared);
+  const federationDigest = digestOfFederation(federation.membership, addressesOf(federation), declared);
   const paths = new Set<string>();
   const recording: Fault = (sent, next) => {
     paths.add(sent.path);
@@ -109,6 +105,11 @@ it.each([
   const summarizing = lie('/v1/owner/check-up', (body: object) => ({ ...body, federationDigest }));
   await checkUp(device(recording, summarizing));
   expect(paths.has('/v1/federation')).toBe(isFetched);
+});
+
+it('completes a check-up although the store cannot take the new home', async () => {
+  store = { ...store, save: () => Promise.reject(new Error('the disk is full')) };
+  expect(await checkUpNaming(NEW, votesFor(NEW, 2))).toMatchObject({ isHeard: true });
 });
 
 it('completes a check-up although too few guardians confirm the federation', async () => {

@@ -7,7 +7,7 @@ import {
   findHome,
   type FederationId,
 } from '@wardkeep/protocol/internal';
-import { type ClientContext, type JoinedFederation, openFederation, TooFewGuardiansError } from '../core/index.js';
+import { type ClientContext, type JoinedFederation, FederationSplitError, openFederation } from '../core/index.js';
 import { refreshFederation } from '../core/refresh-federation.js';
 
 type Summary = Pick<CheckUpResponse, 'home' | 'federationDigest'>;
@@ -22,9 +22,9 @@ export async function learnFederation(
   // Fewer cannot confirm anything, and the attempt would hold up the news of a claim.
   if (responses.size < federation.config.size.approvalThreshold || isAsStored([...responses.values()], federation))
     return;
-  // One guardian is enough to show her a claim, so too few must not fail the check-up. The next one asks again.
+  // One guardian is enough to show her a claim, so neither too few nor a full store may fail the check-up. The next one asks again.
   await refreshFederation(context, federationId).catch((error: unknown) => {
-    if (!(error instanceof TooFewGuardiansError)) throw error;
+    if (error instanceof FederationSplitError || context.signal?.aborted === true) throw error;
   });
 }
 
@@ -34,7 +34,7 @@ function isAsStored(summaries: readonly Summary[], federation: JoinedFederation)
   const digest = digestOfFederation(membership, addresses, collectWindingDown(windingDown, membership).keys());
   const stored = findHome(collectHomeVotes(homeVotes, membership), membership);
   return summaries.every(
-    ({ home, federationDigest = digest }) =>
+    ({ home, federationDigest }) =>
       federationDigest === digest &&
       (home === undefined || (home.url === stored?.url && home.holder === stored.holder)),
   );

@@ -135,7 +135,7 @@ export function withFederation(state: DeviceState, entry: FederationState): Devi
 }
 
 /** Milliseconds for which a config confirmed by q guardians is used without asking again. */
-const CURRENT_FOR_MS = 10 * 60_000;
+export const CURRENT_FOR_MS = 10 * 60_000;
 
 /**
  * A suite 1 config is always stale. Guardians that have switched would refuse X25519 parcels, but only after those were

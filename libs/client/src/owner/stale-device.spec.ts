@@ -302,6 +302,7 @@ const EXEMPT: readonly OperationName[] = [
   'forgetDevice',
   'forgetMove',
   'recordPrinting',
+  'recordReview',
   'recordKit',
   // Sends only what `deleteBackup` sends.
   'answerDoubt',

@@ -161,23 +161,27 @@ const isWhole = ({ value }: { readonly value: VerifiedClaimResponse }): boolean 
 function isLeftToOthers(responses: ReadonlyMap<GuardianIndex, VerifiedClaimResponse>, config: SealedConfig): boolean {
   const listed = new Set([...responses.values()].flatMap(({ backups }) => backups.map(({ manifest }) => manifest.id)));
   const { guardians, recoverThreshold } = config.size;
-  const couldReachThreshold = <View>(
-    views: ReadonlyMap<GuardianIndex, View>,
-    counts: (view: View) => boolean,
-  ): boolean => {
-    const lacking = recoverThreshold - [...views.values()].filter(counts).length;
-    return lacking > 0 && lacking <= guardians - responses.size;
-  };
+  const couldReachThreshold = (count: number): boolean =>
+    count < recoverThreshold && count + guardians - responses.size >= recoverThreshold;
   const decided = agreedBackups(responses, config).filter(
     ({ status, policy, views }) =>
-      status !== 'unknown' && policy !== null && !couldReachThreshold(views, ({ doubt }) => doubt === undefined),
+      status !== 'unknown' &&
+      policy !== null &&
+      !couldReachThreshold([...views.values()].filter(({ doubt }) => doubt === undefined).length),
   );
-  const hasDispute = ({ backups, heirs }: VerifiedClaimResponse): boolean =>
-    [...backups, ...(heirs?.backups ?? [])].some(({ dispute }) => dispute !== undefined);
-  return (
-    decided.length < listed.size ||
-    ([...responses.values()].some(hasDispute) && couldReachThreshold(responses, hasDispute))
-  );
+  const disputed = [...responses.values()].flatMap((response) => [...disputedIn(response)]);
+  const isOpen = (subject: string): boolean => couldReachThreshold(disputed.filter((each) => each === subject).length);
+  return decided.length < listed.size || disputed.some(isOpen);
+}
+
+/** The claim itself and the items that a guardian reports as disputed. Each needs t guardians of its own. */
+function disputedIn({ dispute, backups, heirs, wills = [] }: VerifiedClaimResponse): ReadonlySet<string> {
+  const subjects = [
+    { id: 'claim', dispute },
+    ...backups.map((each) => ({ id: each.manifest.id, dispute: each.dispute })),
+    ...[...(heirs?.backups ?? []), ...wills].map((each) => ({ id: each.backupId, dispute: each.dispute })),
+  ];
+  return new Set(subjects.flatMap((each) => (each.dispute === undefined ? [] : each.id)));
 }
 
 function responsesByGuardian(ok: readonly { readonly index: number; readonly value: VerifiedClaimResponse }[]) {
