@@ -1,6 +1,9 @@
 import { beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { cryptoReady } from '@wardkeep/crypto/internal';
+import { digestOfFederation } from '@wardkeep/protocol/internal';
 import {
+  addressesOf,
+  lie,
   announceUrls,
   drop,
   EPOCHS,
@@ -57,7 +60,12 @@ describe.each(EPOCHS)('when guardians changed their URLs while a device was offl
     expect(backups).toMatchObject([{ healthy: 3, isRecoverable: true }]);
     expect(await knownUrls()).toEqual(gone.map((index) => [newUrl(index)]));
     const before = asked('/v1/federation');
-    const { outcomes } = await checkUp(device());
+    const addresses = addressesOf(federation).map((each) =>
+      gone.includes(each.index) ? { ...each, urls: [newUrl(each.index)] } : each,
+    );
+    const federationDigest = digestOfFederation(federation.membership, addresses, []);
+    const knowingThem = lie('/v1/owner/check-up', (body: object) => ({ ...body, federationDigest }));
+    const { outcomes } = await checkUp(device(knowingThem));
     expect([outcomes.every(({ outcome }) => outcome === 'ok'), asked('/v1/federation')]).toEqual([true, before]);
   });
 
