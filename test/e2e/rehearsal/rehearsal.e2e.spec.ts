@@ -1,8 +1,18 @@
 // @tier full
 /** One owner's rehearsals across a restore, a reshare, a renewal and a recovery (promise 9). */
 import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
-import { changeOwnerContact, claimStatus, commitRenewal, recover, rehearse } from '@wardkeep/client/internal';
+import {
+  changeOwnerContact,
+  claimStatus,
+  commitRenewal,
+  memoryStore,
+  pendingActsOf,
+  readState,
+  recover,
+  rehearse,
+} from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
+import { drop } from '@wardkeep/testing';
 import { writeFileSync } from 'node:fs';
 import {
   claimAs,
@@ -13,6 +23,7 @@ import {
   untilReleasable,
   type Person,
 } from '../support/claims/index.js';
+import { faulty } from '../support/claims/wallets.js';
 import { acceptAll, agreeAll, RunningFederation, startNewcomers, untilStage, waitFor } from '../harness/index.js';
 import { MailInbox } from '../support/mail-inbox.js';
 import { mustSucceed, restoreElsewhere, wardkeep } from '../support/wardkeep.js';
@@ -56,6 +67,19 @@ it('counts each item and version separately', async () => {
   const secrets = [{ label: 'note', kind: 'note', bytes: SecretBytes.from(utf8('under the oak')) }];
   await commitRenewal(device, { backupId, identity, memorable: 'a green kite over Chur', secrets });
   expect(await attempt(second, 'a green kite over Chur')).toBe('right 3');
+});
+
+it('leaves no unconfirmed check-in behind if her other device has just sent one', async () => {
+  const owner = await enrolPerson(federation);
+  const laptop = { ...owner.device, store: memoryStore(await owner.device.store.load()) };
+  await attempt(owner);
+  // Only a guardian who may have taken it keeps a refused check-in pending.
+  const lossy = faulty(
+    laptop,
+    drop(({ url }) => url === `${federation.at(3).url}/v1/statements`),
+  );
+  expect(await attempt({ ...owner, device: lossy })).toMatch(/^right/);
+  expect(pendingActsOf(await readState(laptop))).toEqual([]);
 });
 
 it('rehearses from the command line', async () => {

@@ -8,9 +8,11 @@ import { deviceOverview } from '../device/views.js';
 import { deviceOf } from '../federation/epoch-transition.fixture.js';
 import { type ClientContext, memoryStore, readState } from '../core/index.js';
 import { listUnreachableGuardians } from '../federation/list-unreachable-guardians.js';
+import { checkWallets } from '../wallet/check-wallets.js';
 import { changeOwnerContact } from './change-owner-contact.js';
 import { changePolicyChecked, previewPolicyChange } from './changes/checked-policy.js';
 import { deleteBackup } from './delete-backup.js';
+import { dropEnrolment } from './drop-enrolment.js';
 import { enrol } from './enrol.js';
 import { enrolledOwner } from './enrolled-owner.fixture.js';
 import { fetchPolicy } from './fetch-policy.js';
@@ -106,6 +108,22 @@ describe('when a renewal and a new backup wait for a guardian', () => {
     expect(await finishEnrolments(device())).toMatchObject([{ obstacle }]);
     const [shown] = (await deviceOverview(device())).enrolments;
     expect([shown?.obstacle, shown?.isWaiting]).toEqual([obstacle, undefined]);
+  });
+
+  it('stops waiting for a renewal that her other device has overtaken', async () => {
+    const other = { ...device(), store: memoryStore(await device().store.load()) };
+    await dropEnrolment(other, backupId);
+    await commitRenewal(other, { ...request(), backupId });
+    expect(await finishEnrolments(device())).toMatchObject([
+      { status: 'needs-owner', code: 'ENROLMENT_OUTDATED' },
+      { status: 'finished' },
+    ]);
+    expect((await deviceOverview(device())).enrolments.map(({ isWaiting }) => isWaiting)).toEqual([undefined]);
+  });
+
+  it('does not ask a wallet to finish the renewal of a backup that she has deleted', async () => {
+    await deleteBackup(device(), backupId);
+    expect((await checkWallets(device(), [])).filter(({ type }) => type === 'pending')).toEqual([]);
   });
 
   it('ends the renewal by a checked policy change only with consent, and asks once', async () => {

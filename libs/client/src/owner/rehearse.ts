@@ -17,10 +17,11 @@ import {
 } from '@wardkeep/protocol/internal';
 import { federationTime } from '../core/clock-correction.js';
 import { acrossEpochs } from '../core/across-epochs.js';
-import { TooFewGuardiansError, type ClientContext } from '../core/index.js';
+import { changeState, TooFewGuardiansError, type ClientContext } from '../core/index.js';
 import { submitStatements } from '../core/submit.js';
 import { refreshFederation } from '../core/refresh-federation.js';
 import { beginOperation } from '../core/spare-time.js';
+import { findActs, withoutActs } from './acts/pending-acts.js';
 import { sendCheckIn } from './check-in.js';
 import { requireClaimsAnswered, type Intent } from './open-claims.js';
 import { requireStillOwn } from './health/standing.js';
@@ -139,10 +140,13 @@ async function guess(
 
 /** Guardians do not store a rehearsal's request, so it takes a check-in to keep promise 5. */
 async function giveSignOfLife(context: ClientContext, { manifest, federation }: RehearsalTarget): Promise<void> {
+  const { backupId } = manifest.body.header;
   try {
-    await sendCheckIn(context, manifest.body.header.backupId, federation.federationId);
+    await sendCheckIn(context, backupId, federation.federationId);
   } catch (error) {
     // Guardians already have a recent one, as from her other device.
     if (!(error instanceof TooFewGuardiansError && error.code === 'STATEMENTS_TOO_FAST')) throw error;
+    // She did not ask for this one, so she must not be told that it is unconfirmed.
+    await changeState(context, (state) => withoutActs(state, findActs(state, { type: 'check-in', backupId })));
   }
 }

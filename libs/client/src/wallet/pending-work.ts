@@ -41,6 +41,8 @@ export async function finishPending(context: ClientContext, exclusively: Exclusi
     const { federationId, backupId, manifest } = pending;
     // An unattended update goes on only after this start's check-up, and asks nothing of the user.
     if (isUnattendedVersion(pending)) continue;
+    // She has deleted the backup since, and finishing its renewal would undo that.
+    if (findObstacle(state, pending) === 'deleted') continue;
     const now = context.clock.now();
     const isSigned = pending.commit !== null && isRecent(pending, now) && findObstacle(state, pending) === null;
     const isDue = isSigned || finishesByItself(pending, state, now);

@@ -37,7 +37,7 @@ interface CommittedVersion {
 }
 
 /** The guardians' view of a backup, which may be newer than this device's. */
-interface LatestVersion {
+export interface LatestVersion {
   readonly numbers: VersionNumbers;
   /** The newest committed version; null unless t guardians agree on it. */
   readonly committed: CommittedVersion | null;

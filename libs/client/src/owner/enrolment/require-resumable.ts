@@ -1,5 +1,7 @@
 /** Asks the guardians what has become of a backup since its enrolment or renewal was interrupted. */
+import { parseEnvelope } from '@wardkeep/protocol/internal';
 import {
+  InputError,
   quorumError,
   readState,
   type ClientContext,
@@ -9,7 +11,7 @@ import {
 import { requireChosen } from '../health/open-choice.js';
 import { deletedError, isDeletedElsewhere, requireNotTakenOver } from '../health/standing.js';
 import { getOwnerKey } from '../owner-key.js';
-import { fetchBackupReport } from './latest-version.js';
+import { fetchBackupReport, type LatestVersion } from './latest-version.js';
 import { isSameBackup } from '../same-backup.js';
 import { failWaiting } from './stage-and-commit.js';
 import { discardPending, saveBackup, stopWaiting } from './stored-enrolment.js';
@@ -17,7 +19,7 @@ import { discardPending, saveBackup, stopWaiting } from './stored-enrolment.js';
 /**
  * Also ends a pending version that can never be finished, so that the owner is not asked about it for ever.
  *
- * @throws RefusedError OWNER_KEY_REPLACED; InputError BACKUP_DELETED, CONDITIONS_UNCONFIRMED
+ * @throws RefusedError OWNER_KEY_REPLACED; InputError BACKUP_DELETED, CONDITIONS_UNCONFIRMED, ENROLMENT_OUTDATED
  * @throws TooFewGuardiansError if fewer than q respond
  */
 export async function requireResumable(
@@ -48,8 +50,20 @@ export async function requireResumable(
     await stopWaiting(context, pending);
     throw deletedError();
   }
+  if (isRenewedElsewhere(pending, report.latest)) {
+    await stopWaiting(context, pending);
+    throw new InputError('ENROLMENT_OUTDATED', 'another device has renewed this backup since: drop this renewal');
+  }
   const need = federation.config.size.approvalThreshold;
   if (outcomes.filter(({ kind }) => kind === 'ok').length < need)
     await failWaiting(context, pending, quorumError('check-up', need, outcomes));
   if (pending.commit === null) requireChosen(report, pending, federation.config.size);
+}
+
+/** Whether her other device has committed this version's number or a later one, so that guardians refuse it for good. */
+function isRenewedElsewhere(pending: StoredEnrolment, latest: LatestVersion | null): boolean {
+  const committed = latest?.committed;
+  if (pending.commit !== null || !committed || committed.manifest === pending.manifest) return false;
+  const isHers = parseEnvelope(committed.manifest).body.signer.key === pending.ownerKey;
+  return isHers && committed.backupVersion >= pending.backupVersion;
 }
