@@ -205,7 +205,7 @@ describe('when a wallet is created, backed up, lost and restored', () => {
     expect(joins).toEqual([{ mnemonic, isForced: true }, { isForced: false }, { mnemonic, isForced: true }]);
     for (const mock of [filmed, further]) expect(asked(mock, HISTORY)).not.toEqual([]);
     expect([firstKey, lastKey(further)]).toEqual(keys);
-    await expectText('No message can warn you');
+    await expectText('No guardian has confirmed that they can email you');
     expect(await page.getByRole('list', { name: 'Notices' }).getByRole('listitem').count()).toBe(1);
   });
 

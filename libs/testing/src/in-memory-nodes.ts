@@ -102,6 +102,7 @@ function scriptOf(federation: TestFederation, index: number, played: PlayedGuard
   const { membership, config } = federation;
   const { sealing, kem } = guardianAt(federation, index);
   return {
+    checkInvite: () => ({ status: 'open' }),
     stage: async (body: StageRequest) => {
       const { manifest, epochPart, parcel, policy } = await verifyEnrolment(body, {
         membership,
