@@ -8,7 +8,7 @@ import { claimAs, enrolPerson, untilKnown, type Person } from '../support/claims
 import { RunningFederation } from './index.js';
 
 /** Members that our client does not need, and that in-memory nodes leave out. */
-const OMITTED = new Set(['features', 'receipts']);
+const OMITTED = new Set(['features', 'home', 'receipts']);
 
 let real: RunningFederation;
 beforeAll(async () => {
