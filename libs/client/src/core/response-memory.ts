@@ -46,11 +46,11 @@ export class ResponseMemory {
     const last = this.#last();
     const others = [...last].filter(([digest]) => !this.#own.has(digest));
     const parts = new Map([...last, ...this.#own]);
-    // A stored outline can refer to a statement that the device has replaced since.
-    const outlines = others.filter(
-      ([, part]) => typeof part !== 'string' && restoreKnownParts(part, parts, MAX_RESPONSE_BYTES) !== null,
-    );
-    const texts = others.filter(([, part]) => typeof part === 'string').slice(0, this.#maxTexts);
+    const stored = others.filter(([, part]) => typeof part !== 'string');
+    // An outline can refer to a statement that the device has replaced since. That list has changed, so its texts are worth naming.
+    const outlines = stored.filter(([, part]) => restoreKnownParts(part, parts, MAX_RESPONSE_BYTES) !== null);
+    const maxTexts = outlines.length < stored.length ? MAX_KNOWN_PARTS : this.#maxTexts;
+    const texts = others.filter(([, part]) => typeof part === 'string').slice(0, maxTexts);
     const known = [...outlines, ...this.#own, ...texts].map(([digest]) => digest).slice(0, MAX_KNOWN_PARTS);
     return { known, parts };
   }
