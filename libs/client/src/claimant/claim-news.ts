@@ -15,7 +15,7 @@ import { countWatched, findWatch, type Watch } from './claim/watch.js';
 /** A guardian that was silent before must not hold up the others' turns. */
 const SILENT_TIMEOUT_MS = 3000;
 
-/** Result of {@link checkClaimNews}. */
+/** Result of `checkClaimNews`. */
 export interface ClaimNews {
   /** Whether to fetch the status again. It proves nothing: one guardian's word is enough for it. */
   readonly hasNews: boolean;

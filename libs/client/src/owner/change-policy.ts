@@ -36,7 +36,7 @@ import { openOwnBackup } from './owner-statement.js';
 import { readPlan } from './read-policy.js';
 import { hasNameLock } from './version-locks.js';
 
-/** Input to {@link changePolicy}. Looser conditions apply after 7 days for recovery and 30 for inheritance. */
+/** Input to `changePolicy`. Looser conditions apply after 7 days for recovery and 30 for inheritance. */
 export interface PolicyChange {
   readonly backupId: BackupId;
   /** Must have the same paths as the backup. */
