@@ -66,7 +66,8 @@ describeWith(['cargo'], 'the crate outside the checkout', () => {
     const project = await mkdtemp(join(folder, 'wallet-'));
     await cp(join(ROOT, 'test/rust/outside-wallet.rs'), join(project, 'src/main.rs'));
     await cp(join(CRATE, 'Cargo.lock'), join(project, 'Cargo.lock'));
-    await writeFile(join(project, 'src/readme.rs'), blockWith('use wardkeep::*'));
+    const trial = `#[allow(dead_code)]\nmod trial {\n${blockWith('fn trial_device(')}\n}`;
+    await writeFile(join(project, 'src/readme.rs'), `${blockWith('fn start(')}\n${trial}`);
     await writeFile(join(project, 'Cargo.toml'), MANIFEST + dependency);
     return project;
   }
