@@ -47,7 +47,7 @@ describeOnBothEngines('the database work of an operation', (databases) => {
 
   it('is pinned for a check-up', async () => {
     await node.enrol('bea', undefined, BEA);
-    await expectWork(() => node.checkUpOf('bea'), { queries: 16, roundTrips: 11, transactions: 1, claimLoads: 0 });
+    await expectWork(() => node.checkUpOf('bea'), { queries: 18, roundTrips: 12, transactions: 1, claimLoads: 0 });
   });
 
   it('is pinned for a veto', () => {

@@ -14,6 +14,7 @@ const MAX_CACHED = 150;
 const selectText = precompile((signerKey: string) =>
   kysely.selectFrom('announcements').select('text').where('signer_key', '=', signerKey),
 );
+const selectAll = precompile(() => kysely.selectFrom('announcements').select(['signer_key', 'text']));
 
 /** The newest URL announcement of each signing key that this node needs. */
 @Injectable()
@@ -67,16 +68,16 @@ export class AnnouncementRepository {
   }
 
   /** The current guardians with their latest announced contact details. */
-  listAddresses(membership: Membership) {
+  async listAddresses(membership: Membership) {
     const { current } = membership;
-    return Promise.all(
-      current.guardians.map(async (guardian) => {
-        const { index, name, contact } = guardian;
-        const keys = [...membership.keysOf(current, guardian), ...membership.keysOfMember(index)];
-        const announced = await this.findFirst(keys);
-        return { index, name, contact: announced?.body.contact ?? contact, urls: announced?.body.urls ?? [] };
-      }),
-    );
+    const texts = new Map((await this.db.all(selectAll())).map((row) => [row.signer_key, row.text]));
+    return current.guardians.map((guardian) => {
+      const { index, name, contact } = guardian;
+      const keys = [...membership.keysOf(current, guardian), ...membership.keysOfMember(index)];
+      const key = keys.find((each) => texts.has(each));
+      const announced = key === undefined ? null : this.#verifierOf(key)(texts.get(key)!);
+      return { index, name, contact: announced?.body.contact ?? contact, urls: announced?.body.urls ?? [] };
+    });
   }
 
   /** Skips keys without an announcement. */

@@ -127,8 +127,15 @@ export class CheckUpService {
   }
 
   private async digestOf(membership: Membership): Promise<string> {
-    const { declaredBy } = await this.windingDown.describe(membership);
-    return digestOfFederation(membership, await this.announcements.listAddresses(membership), declaredBy);
+    const [addresses, declarations] = await together([
+      this.announcements.listAddresses(membership),
+      this.windingDown.listIn(membership),
+    ]);
+    return digestOfFederation(
+      membership,
+      addresses,
+      declarations.map((row) => row.guardian_index),
+    );
   }
 
   private async findPending(rows: readonly BackupRow[], backupId: string, membership: Membership) {

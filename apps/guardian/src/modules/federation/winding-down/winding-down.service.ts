@@ -51,7 +51,8 @@ export class WindingDownService {
     return rows.find((_, at) => isWindingDown(declared.slice(0, at + 1), membership))?.known_at ?? null;
   }
 
-  private async listIn({ current }: Membership): Promise<Declaration[]> {
+  /** The declarations of current guardians. */
+  async listIn({ current }: Membership): Promise<Declaration[]> {
     return (await this.list()).filter((row) => hasGuardian(current, row.guardian_index));
   }
 
