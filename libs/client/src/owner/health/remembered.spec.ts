@@ -1,6 +1,6 @@
 import { beforeEach, expect, it } from '@jest/globals';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
-import { type CheckUpBody, omitKnownParts } from '@wardkeep/protocol/internal';
+import { type CheckUpBody, EMPTY_PLAN, omitKnownParts } from '@wardkeep/protocol/internal';
 import { buildFederation, inMemoryNodes, lie, replay, type Fault, type InMemoryNodes } from '@wardkeep/testing';
 import { checkUp } from '../../check-up/check-up.js';
 import { IDENTITY, MEMORABLE } from '../../claimant/recovery/releasing-nodes.fixture.js';
@@ -50,7 +50,11 @@ it('reads an unchanged list that names a statement which the device has replaced
   const statements = [former!.manifest, former!.epochPart, former!.policy, OTHER];
   const lagging = lie(CHECK_UP, (body: object) => ({ ...body, statements }));
   await holdings(omitting, lagging);
-  await changePolicy(deviceOf(store, nodes.transport), { backupId: former!.backupId, paths: { recovery: {} } });
+  await changePolicy(deviceOf(store, nodes.transport), {
+    backupId: former!.backupId,
+    paths: { recovery: {} },
+    plan: EMPTY_PLAN,
+  });
   const { outcomes } = await checkUp(deviceOf(store, nodes.transport, omitting, lagging));
   expect(outcomes.map(({ outcome }) => outcome)).toEqual(Array(4).fill('ok'));
 });
