@@ -70,12 +70,12 @@ export class AnnouncementRepository {
   /** The current guardians with their latest announced contact details. */
   async listAddresses(membership: Membership) {
     const { current } = membership;
-    const texts = new Map((await this.db.all(selectAll())).map((row) => [row.signer_key, row.text]));
+    const rows = await this.db.all(selectAll());
     return current.guardians.map((guardian) => {
       const { index, name, contact } = guardian;
       const keys = [...membership.keysOf(current, guardian), ...membership.keysOfMember(index)];
-      const key = keys.find((each) => texts.has(each));
-      const announced = key === undefined ? null : this.#verifierOf(key)(texts.get(key)!);
+      const row = keys.map((key) => rows.find((each) => each.signer_key === key)).find((each) => each !== undefined);
+      const announced = row && this.#verifierOf(row.signer_key)(row.text);
       return { index, name, contact: announced?.body.contact ?? contact, urls: announced?.body.urls ?? [] };
     });
   }
