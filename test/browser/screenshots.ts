@@ -73,8 +73,7 @@ async function photographEnrolment(
   await page.getByLabel('Phone or email').fill(OWNER.phone);
   await page.getByRole('button', { name: 'Protect it now' }).click();
   await page.waitForURL(/#\/kit\//);
-  // The line about what is left for later is complete once the guardians have answered.
-  await page.getByRole('status').filter({ hasText: /email/ }).waitFor();
+  await page.getByText('Your backup is protected').waitFor();
   await photograph(page, 'portal-protected', showTop);
   await newcomer.context.close();
 }
