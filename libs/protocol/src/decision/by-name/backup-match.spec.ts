@@ -3,7 +3,9 @@ import { unavailableBackups } from '../../claims/unavailable-backups.js';
 import { FederationSize } from '../../membership/federation-size.js';
 import { foundedFederation } from '../../membership/members.fixture.js';
 import { hasUnmatched, visibleVersions } from '../claim-views.js';
+import { deriveOwners } from '../owner/owner-state.js';
 import { type Claim, DAY, QUORUM, START, Story, willFor } from '../story.fixture.js';
+import { findMatchedAt } from './backup-match.js';
 
 const enrolled = (paths?: object) => new Story().enrolByName('a', 'phone', paths);
 
@@ -183,5 +185,61 @@ describe('adding a sentence', () => {
     expect(claim.outlook()['a1']).toBe('NOT_APPROVED');
     expect(claim.matchBackup('a', 'member', QUORUM).outlook()['a1']).toBe(11);
     expect(claim.version('a2').alongside).toEqual([]);
+  });
+});
+
+describe('the progress of matching', () => {
+  const progressOf = (claim: Claim) => claim.version('a1').byName;
+  const lowerQuorum = ({ story }: Claim) => story.reshare({ size: FederationSize.of(3, 2, 2) });
+
+  it('names each guardian who has matched, until a lower quorum starts it anew', () => {
+    const claim = enrolled().claim().approve().matchBackup('a', 'kit', [1, 2]);
+    expect(progressOf(claim)).toMatchObject({ isMatched: false, matchedBy: [1, 2] });
+    lowerQuorum(claim);
+    expect(progressOf(claim)).toMatchObject({ isMatched: false, matchedBy: [] });
+  });
+
+  it.each(['recovery', 'inheritance'] as const)('stays complete when the quorum is lowered (%s)', (kind) => {
+    const claim = enrolled().claim(kind).approve().matchBackup('a');
+    lowerQuorum(claim);
+    expect(progressOf(claim)).toMatchObject({ isMatched: true, matchedBy: QUORUM });
+  });
+
+  it('stays complete after a release, although a theft has since cut the matches off', () => {
+    const claim = enrolled().claim().approve().matchBackup('a');
+    claim.story.wait(2);
+    claim.open('a1').story.reshare({ afterTheft: true });
+    expect(progressOf(claim)).toMatchObject({ isMatched: true, matches: [] });
+  });
+
+  it.each([
+    [[1, 2], false],
+    [[1, 2, 3], true],
+    [[1, 2, 4], false],
+    [[1, 2, 3, 4], true],
+  ])('is complete for heirs with q guardians other than the executor, guardian 4: %j', (guardians, isMatched) => {
+    const paths = willFor('notary', { executors: [{ digest: 'notary', guardianIndex: 4 }] });
+    const claim = enrolled(paths).claim('inheritance').approve([1, 2, 3, 4]).matchBackup('a', 'kit', guardians);
+    expect(progressOf(claim)?.isMatched).toBe(isMatched);
+  });
+});
+
+describe('the earliest time at which any node can have had q matches', () => {
+  function matchedAt(last: { issuedAt: number; knownAt: number }, needsMatch = true) {
+    const { story, record, backupMatches } = enrolled().claim().approve().matchBackup('a');
+    backupMatches.push({ ...backupMatches.pop()!, ...last });
+    const item = deriveOwners([story.item('a')], { kind: 'recovery' }, story.now)[0]!.items[0]!;
+    return findMatchedAt({ item, needsMatch }, record);
+  }
+
+  it.each([
+    ['its signing, if it arrived late', { issuedAt: START + DAY, knownAt: START + 5 * DAY }],
+    ['its arrival, if its signer’s clock is ahead', { issuedAt: START + 5 * DAY, knownAt: START + DAY }],
+  ])('dates the last match from %s', (_, last) => {
+    expect(matchedAt(last)).toBe(START + DAY);
+  });
+
+  it('does not exist for a version that needs no match', () => {
+    expect(matchedAt({ issuedAt: START, knownAt: START }, false)).toBeNull();
   });
 });

@@ -1,4 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
+import { FederationSize } from '../../membership/federation-size.js';
 import { deriveOwners } from '../owner/owner-state.js';
 import { type Claim, DAY, QUORUM, START, Story, willFor } from '../story.fixture.js';
 import { mayIdBeKnown, policiesWithHerContact } from './grounds.js';
@@ -53,6 +54,81 @@ describe('doubts', () => {
     const story = enrolled().wait(1).recover('a', 'new').wait(1);
     expect(doubtOf(story.claim().approve().matchBackup('a'))).toBe('unrenewed');
     expect(doubtOf(story.renew('a').wait(1).claim().approve().matchBackup('a'), 'a2')).toBeNull();
+  });
+});
+
+describe('the doubt of one version', () => {
+  it('arises beside a backup with a sentence, which has none', () => {
+    const claim = enrolled().enrol('b').claim().approve().matchBackup('a', 'contact');
+    expect([doubtOf(claim), claim.version('b1').byName]).toEqual(['contact-only', null]);
+  });
+
+  it('is not lifted by the sentence of an earlier version', () => {
+    const story = new Story().enrol('a').wait(1);
+    story.byName.add('a');
+    expect(doubtOf(story.renew('a').wait(8).claim().approve().matchBackup('a', 'contact'), 'a2')).toBe('contact-only');
+  });
+
+  it('follows from a report, although no match names a loss', () => {
+    const claim = enrolled().wait(2).renew('a').wait(1).claim().approve().matchBackup('a');
+    expect(doubtOf(claim.override('phone', START + DAY), 'a2')).toBe('after-loss');
+  });
+
+  it('does not follow from this claim’s own take-over', () => {
+    const claim = enrolled().claim().approve().matchBackup('a');
+    claim.story.wait(1).recover('a', 'new', claim.claimId);
+    expect(doubtOf(claim)).toBeNull();
+  });
+
+  it('does not follow from a lower quorum', () => {
+    const claim = enrolled().claim().approve().matchBackup('a');
+    claim.story.reshare({ size: FederationSize.of(3, 2, 2) });
+    expect(doubtOf(claim)).toBeNull();
+  });
+});
+
+describe('the doubt about several keys', () => {
+  const bothMatched = (story: Story) => story.wait(1).claim().approve().matchBackup('a').matchBackup('b');
+
+  it('needs backups that t guardians have matched', () => {
+    const claim = enrolled().enrolByName('b', 'planter').claim().approve();
+    expect(doubtOf(claim.matchBackup('a', 'kit', [1, 2]).matchBackup('b', 'kit', [1, 2]))).toBe('contact-only');
+  });
+
+  it('does not arise from a namesake’s backup with a sentence', () => {
+    expect(doubtOf(bothMatched(enrolled().enrol('b', 'namesake')))).toBeNull();
+  });
+
+  it.each([
+    ['phone', 'new'],
+    ['new', 'phone'],
+  ])('does not arise between the keys %s and %s, which a recovery with a sentence links', (first, second) => {
+    const story = new Story().enrolByName('a', first).enrolByName('b', second).enrol('link').wait(1);
+    const claim = bothMatched(story.recover('link', 'new'));
+    expect([doubtOf(claim), doubtOf(claim, 'b1')]).toEqual([null, null]);
+  });
+
+  it('does not arise from the former key of a backup that she has recovered and renewed', () => {
+    const story = enrolled().wait(1).recover('a', 'new').wait(1).renew('a').enrolByName('b', 'new');
+    expect(doubtOf(bothMatched(story), 'b1')).toBeNull();
+  });
+
+  it('stays if a recovery with a sentence links only the planter’s keys', () => {
+    const story = enrolled().enrolByName('b', 'planter').enrol('his', 'planter').wait(1).recover('his', 'his next');
+    expect(doubtOf(bothMatched(story))).toBe('several-keys');
+  });
+
+  it('stays if this claim itself installs one key on backups with a sentence of both', () => {
+    const story = enrolled().enrolByName('b', 'planter').enrol('hers').enrol('his', 'planter');
+    const claim = bothMatched(story);
+    story.wait(1).recover('hers', 'new', claim.claimId).recover('his', 'new', claim.claimId);
+    expect(doubtOf(claim)).toBe('several-keys');
+  });
+
+  it('stays when the quorum is lowered', () => {
+    const claim = bothMatched(enrolled().enrolByName('b', 'planter'));
+    claim.story.reshare({ size: FederationSize.of(3, 2, 2) });
+    expect(doubtOf(claim)).toBe('several-keys');
   });
 });
 

@@ -1,6 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
 import { unavailableBackups } from '../../claims/unavailable-backups.js';
+import { deriveOwners } from '../owner/owner-state.js';
 import { type Claim, DAY, QUORUM, START, Story } from '../story.fixture.js';
+import { hasLaterClaim } from './later-claim.js';
 
 const LOST_AT = START + DAY;
 const matched = (story: Story, guardians = QUORUM, lostAt: number | null = LOST_AT) =>
@@ -46,5 +48,36 @@ describe('when she loses the device of her recovery, and claims again', () => {
     const first = matched(new Story().enrol('a').wait(1));
     matched(first.story);
     expect(fateIn(first)).toEqual([null]);
+  });
+
+  it('is not ended by its own further matches', () => {
+    const first = firstClaim();
+    first.story.wait(1);
+    expect(fateIn(first.matchBackup('a', 'member', QUORUM, LOST_AT))).toEqual([null]);
+  });
+
+  it('leaves a claim open that has not had its matches yet', () => {
+    const first = matched(new Story().enrolByName('a').wait(1), [1, 2]);
+    matched(first.story);
+    expect(fateIn(first)).toEqual([null]);
+  });
+
+  it.each([
+    [0, null],
+    [1, 'later-claim'],
+  ])('counts only matches after those of the first claim: %i ms later', (ms, fate) => {
+    const first = firstClaim();
+    first.story.now += ms;
+    first.story.claim().approve().matchBackup('a', 'kit', QUORUM, LOST_AT);
+    expect(fateIn(first)).toEqual([fate]);
+  });
+
+  it.each([true, false])('takes a renamed backup only from a claim that has opened it: %s', (isOpened) => {
+    const { story, record } = matched(new Story().enrolByName('a').wait(0.5).renew('a').wait(1));
+    matched(story);
+    const renamed = { ...story.item('a'), otherNames: new Set(['a1']) };
+    const item = deriveOwners([renamed], { kind: 'recovery' }, story.now)[0]!.items[0]!;
+    const opening = { size: story.membership.size, isOpened };
+    expect(hasLaterClaim({ item, version: item.versions[1]! }, record, opening)).toBe(isOpened);
   });
 });
