@@ -106,6 +106,12 @@ describe('later guardians need', () => {
     expect(neededIn(story)).toEqual([]);
   });
 
+  it('no version through which an unreported key took the item over', () => {
+    const story = backup().recover('a', 'new').renew('a').wait(1).recover('a', 'thief').renew('a').wait(1);
+    story.claim().approve().override('thief', 0);
+    expect(neededIn(story)).toEqual(['a2', 'a3']);
+  });
+
   it('the version through which a reported key took the item over', () => {
     const story = backup().renew('a').recover('a', 'new').renew('a').renew('a').wait(1);
     story.claim().approve().override('new', 0);
@@ -140,4 +146,10 @@ describe('the newest policy of a version', () => {
       'own',
     ]);
   });
+});
+
+it('lists the acts that close a version with its deletion first, and then its renewals from the latest', () => {
+  const item = backup().renew('a').wait(1).renew('a').wait(1).renew('a').wait(1).delete('a').item('a');
+  const successors = closingActsOf(item, item.versions[0]!).map(({ successor }) => successor?.manifestId ?? null);
+  expect(successors).toEqual([null, 'a4', 'a3', 'a2']);
 });

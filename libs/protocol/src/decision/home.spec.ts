@@ -107,6 +107,19 @@ describe('after a reshare', () => {
     expect([takes([], 15), takes(signed, 0)]).toEqual([false, false]);
   });
 
+  it.each([
+    [14 * DAY - 1, true],
+    [14 * DAY, false],
+  ])('a former guardian’s vote is taken %d ms after it: %s', (elapsed, isTaken) => {
+    const [vote] = collectHomeVotes(standing, SECOND.membership);
+    expect(takesHomeVote(vote!, null, SECOND.membership, ISSUED_AT + elapsed)).toBe(isTaken);
+  });
+
+  it('a current guardian’s vote is taken at any time, also once there is a home', () => {
+    const [vote] = collectHomeVotes(signed, SECOND.membership);
+    expect(takesHomeVote(vote!, homeOf(SECOND, signed), SECOND.membership, ISSUED_AT + 400 * DAY)).toBe(true);
+  });
+
   it('the first home dates from the arrival of its q-th vote, whatever that vote says', () => {
     const all = collectHomeVotes([...votes(FIRST, [1, 2, 3, 4]), ...signed], SECOND.membership);
     const known = all.map((vote, at) => ({ vote, knownAt: ISSUED_AT + at * DAY }));

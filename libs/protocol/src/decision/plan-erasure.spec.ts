@@ -69,3 +69,10 @@ it('keeps all names while it lacks the policy that a version was enrolled with',
   story.item('a').policies.splice(1, 1);
   expect(erasableIn(story)).toEqual([]);
 });
+
+it('keeps the plan of a staged renewal while no policy has a higher number', () => {
+  const story = enrolled().stage('a', PATHS).change('a', PATHS).wait(400);
+  // Her other device did not know of the renewal, and gave its change the same number.
+  Object.assign(story.item('a').policies.at(-1)!.body, { number: 2 });
+  expect(erasableIn(story)).toEqual([1]);
+});

@@ -1,7 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
 import { unavailableBackups } from '../claims/unavailable-backups.js';
 import { itemsAtStake, visibleWills } from './claim-views.js';
-import { isBeyondOverride } from './renaming.js';
+import { deriveOwners } from './owner/owner-state.js';
+import { findRenaming, isBeyondOverride } from './renaming.js';
 import { type Claim, DAY, QUORUM, START, Story, willFor } from './story.fixture.js';
 import { followsWillTakeOver, willStatusOf } from './will-take-over.js';
 import { isWillAtStake } from './wills.js';
@@ -129,4 +130,12 @@ describe('a renamed will', () => {
 it('puts an item beyond an override that is dated at or after its renaming', () => {
   expect([undefined, 4, 5].map((since) => isBeyondOverride({ renamedAt: 5 }, since))).toEqual([false, false, true]);
   expect(isBeyondOverride({ renamedAt: null }, 5)).toBe(false);
+});
+
+it('finds no renaming if only a dropped renewal had the claimed name', () => {
+  const story = new Story().enrol('a').wait(1).renew('a').wait(1);
+  story.item('a').dropped = new Map([['a2', story.now]]);
+  const { record } = naming(story.wait(1).claim(), 'a2');
+  const [owner] = deriveOwners([story.item('a')], { kind: 'recovery' }, story.now);
+  expect(findRenaming(owner!.items[0]!, record)).toBeNull();
 });

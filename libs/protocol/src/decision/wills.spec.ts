@@ -1,4 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
+import { FederationSize } from '../membership/federation-size.js';
 import { followsWillTakeOver, isTakeOver, looserThanKept, willStatusOf } from './will-take-over.js';
 import { visibleWills } from './claim-views.js';
 import { type Claim, DAY, QUORUM, START, Story, type Unsigned, willFor } from './story.fixture.js';
@@ -313,6 +314,26 @@ describe('the wills under a claim', () => {
     expect([listed(claim), outlook(claim)]).toEqual([['will2'], 35]);
   });
 
+  it('include one that a thief renewed as a will and then as a backup, once he is overridden', () => {
+    const { story, claim } = claimed();
+    story.wait(2).renew('will').wait(1).renew('will', { recovery: {} });
+    claim.override('phone', START + DAY).story.wait(7);
+    expect(listed(claim)).toEqual(['will2']);
+  });
+
+  it('name each vetoing key once, in sorted order', () => {
+    const { story, claim } = claimed();
+    takeOver(claim.veto('will').story, 'new');
+    story.wait(1);
+    expect(claim.veto('will').veto('will').derive().wills).toMatchObject([{ vetoedBy: ['new', 'phone'] }]);
+  });
+
+  it('are not proved by a backup whose commit this node lacks', () => {
+    const { story, claim } = recovered();
+    story.item('seed').commits = [];
+    expect(claim.derive().wills).toMatchObject([{ link: null }]);
+  });
+
   it('show the standing matches of each will', () => {
     const { story, claim } = claimed();
     story.enrol('other', 'phone', will());
@@ -336,6 +357,8 @@ describe('the wills under a claim', () => {
     [{ link: null }, false],
     [{ link: null, takenBy: 'new' }, true],
     [{ deletedAt: START }, false],
+    [{ link: null, overriddenAt: START }, false],
+    [{ link: null, renamedAt: START, overriddenAt: START }, true],
     [{ deletedAt: START, overriddenAt: START }, true],
   ])('are at stake with %j: %s', (changes, expected) => {
     expect(isWillAtStake({ ...recovered().claim.derive().wills[0]!, ...changes })).toBe(expected);
@@ -402,5 +425,44 @@ describe('a will that nobody has opened', () => {
       false,
       true,
     ]);
+  });
+});
+
+describe('a will whose renewal guardians have dropped', () => {
+  const drop = (story: Story) => {
+    story.wait(1).item('will').dropped = new Map([['will2', story.now]]);
+    return story.wait(1);
+  };
+
+  it('comes back only for claims that open afterwards', () => {
+    const story = new Story().enrol('will', 'phone', will()).wait(1).renew('will').wait(1);
+    const earlier = story.claim().approve();
+    const later = drop(story).claim().approve();
+    expect(earlier.derive().wills).toEqual([]);
+    expect(later.derive().wills).toMatchObject([{ manifestId: 'will1' }]);
+  });
+
+  it('stays listed for the claim that had taken it over', () => {
+    const { story, claim } = recovered();
+    drop(takeOver(story.wait(40), 'new', claim.claimId).wait(1).renew('will'));
+    expect(claim.derive().wills).toMatchObject([{ manifestId: 'will1', takenBy: 'new' }]);
+  });
+});
+
+describe('a reshare', () => {
+  it.each([
+    ['an incomplete quorum', [1, 2], []],
+    ['a complete quorum', QUORUM, QUORUM],
+  ])('that lowers q leaves of the matches of %s, %j, those of %j', (_, guardians, standing) => {
+    const { story, claim } = claimed({}, 'stranger');
+    match(claim, guardians);
+    story.wait(1).reshare({ size: FederationSize.of(3, 2, 2) });
+    expect(claim.derive().wills).toMatchObject([{ matchedBy: standing }]);
+  });
+
+  it('that raises q tells the claimant of an unmatched will the new number', () => {
+    const { story, claim } = claimed({}, 'stranger');
+    story.wait(1).reshare({ size: FederationSize.of(5, 3, 4) });
+    expect(claim.derive().wills).toMatchObject([{ state: { approvalsNeeded: 4 } }]);
   });
 });

@@ -45,6 +45,7 @@ describe('when a FederationSize is constructed', () => {
   it('names the field and its bounds in the error message', () => {
     expect(() => FederationSize.of(2, 2, 2)).toThrow('federation size must be 3 to 50, got 2');
     expect(() => FederationSize.of(4, 2, 3)).toThrow('recoverThreshold must be 3 to 4, got 2');
+    expect(() => FederationSize.of(5, 3, 2)).toThrow('approvalThreshold must be 3 to 5, got 2');
   });
 
   it.each([
@@ -228,4 +229,12 @@ describe('the values that guardians of a 3-of-5 federation with q = 4 report', (
     expect(agreedOn([0, 5, 5])).toEqual([null, null, 0]);
     expect(agreedOn([5, 5])).toEqual([null, null, null]);
   });
+});
+
+it.each([
+  [[1], false],
+  [[1, 1], false],
+  [[1, 2], true],
+])('says that the guardians %j block every quorum of 4 in 5: %s', (numbers, blocks) => {
+  expect(FederationSize.of(5, 3, 4).blocksEveryQuorum(indexes(...numbers))).toBe(blocks);
 });

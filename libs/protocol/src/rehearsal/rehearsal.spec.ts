@@ -2,7 +2,7 @@ import { expect, it } from '@jest/globals';
 import { blind, commitmentAt, encodeBase64url, evaluate, randomScalar, shareScalar } from '@wardkeep/crypto/internal';
 import { countingRng } from '../claims/claims.fixture.js';
 import { FederationSize, parseGuardianIndex } from '../membership/federation-size.js';
-import { FIRST, guardianStatement, ISSUED_AT } from '../membership/members.fixture.js';
+import { FIRST, guardianStatement, ISSUED_AT, SECOND } from '../membership/members.fixture.js';
 import { alphaDigestOf } from '../release/attempt.js';
 import { attempt } from '../release/attempts.fixture.js';
 import { verifyTicket } from '../release/ticket.js';
@@ -64,6 +64,7 @@ it.each([
   ['two are down', '0/3', 'undecided'],
   ['the last guess is left', '2/3 2/3', { attempt: 3, limit: 3 }],
   ['two are at their different limits', '3/3 5/5 0/3', 'used-up'],
+  ['two are at their different limits and one inflates its own', '3/3 5/5 0/900', 'used-up'],
   ['one is down and two have no guess left', '3/3 3/3', 'used-up'],
   ['two have counted three wrong guesses', '3/3 3/3 0/3', 'used-up'],
 ])('chooses the next number in 2-of-3 when %s', (_, reported, expected) => {
@@ -111,4 +112,14 @@ it('accepts an evaluation only from the guardian asked, for the same rehearsal',
   expect(verify(1).guardian).toBe(1);
   expect(() => verify(2)).toThrow(expect.objectContaining({ code: 'WRONG_SIGNER' }));
   expect(() => verify(1, { ...fields, attempt: 2 })).toThrow(expect.objectContaining({ code: 'EVALUATION_INVALID' }));
+});
+
+it('finds no quorum in the tickets of a config that was rolled back', () => {
+  const fields = { ...guess(1), configId: SECOND.config.id };
+  const tickets = SECOND.indexes.map((index) => {
+    const text = guardianStatement(SECOND.config, index, 'rehearsal-ticket', { ...fields, ownerKey });
+    return verifyRehearsalTicket(text, SECOND.membership, fields);
+  });
+  expect(countedRehearsals(tickets, SECOND.membership, null)).toEqual([fields]);
+  expect(countedRehearsals(tickets, membership, null)).toEqual([]);
 });

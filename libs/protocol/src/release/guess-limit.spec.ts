@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { EPOCHS, FIRST, guardianStatement, SECOND } from '../membership/members.fixture.js';
 import { MANIFEST_ID } from './attempts.fixture.js';
-import { guessesLeft, limitInForce, verifyUnlock } from './guess-limit.js';
+import { guessesLeft, isUnlockFor, limitInForce, verifyUnlock } from './guess-limit.js';
 
 describe.each(EPOCHS)('when guardians unlock in epoch $epoch', ({ config, membership, indexes }) => {
   const unlock = (nth: number, limit: number) => {
@@ -40,5 +40,22 @@ describe('when unlocks span two configs', () => {
     ).toBe(20);
     const mixed = [unlock(1), unlock(2), unlock(6, SECOND), unlock(7, SECOND), unlock(4, SECOND)];
     expect(limitInForce(10, mixed, SECOND.membership)).toBe(10);
+  });
+});
+
+describe('the guesses that an unlock adds', () => {
+  const [SISTER, BROTHER] = [FIRST.config.id, SECOND.config.id];
+  const servedBy = (more: object) => {
+    const fields = { manifestId: MANIFEST_ID, path: 'inheritance', limit: 20, ...more };
+    const unlock = verifyUnlock(guardianStatement(FIRST.config, 1, 'unlock', fields), FIRST.membership);
+    return [SISTER, BROTHER, null].filter((claimId) => isUnlockFor(unlock, claimId));
+  };
+
+  it('serve only the claim that it names', () => {
+    expect(servedBy({ claimId: SISTER })).toEqual([SISTER]);
+  });
+
+  it('serve every claim if it names none', () => {
+    expect(servedBy({})).toEqual([SISTER, BROTHER, null]);
   });
 });

@@ -15,6 +15,10 @@ describe('the ticket quota on an inheritance path without a phrase', () => {
     expect([decide(4 + MAX_TICKETS, 4, 0), decide(5 + MAX_TICKETS, 4, 0)]).toEqual(['allowed', 'ATTEMPTS_TOO_MANY']);
   });
 
+  it('tells a refused claimant how many tickets a claim gets', () => {
+    expect(ticketQuotaDecision({ attempt: 11, last: 10, given: 10 })).toMatchObject({ details: { most: 10 } });
+  });
+
   it('never lets one claim advance the attempt counter beyond 100', async () => {
     let highest = 0;
     const greediest = Array.from({ length: 100 }, (_, at) => (at + 1) * MAX_TICKETS);

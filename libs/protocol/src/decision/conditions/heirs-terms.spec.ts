@@ -74,6 +74,12 @@ describe('heirsTerms', () => {
     expect(termsOnDay(opened, 130)).toMatchObject({ asksNamed: false });
   });
 
+  it('lets a suspect policy exclude one of two heirs', () => {
+    const hers = inheritancePolicyOf(1, 0, { executors: [{ digest: NOTARY }, { digest: SPOUSE }] });
+    const suspect = { ...inheritancePolicyOf(2, 100, {}), isSuspect: true, replacesEarlier: false };
+    expect(termsOnDay([hers, suspect], 200).named).toEqual([{ digest: NOTARY, guardianIndex: null }]);
+  });
+
   it('treats an executor as a guardian if any policy in force says so', () => {
     const [now, before] = [{ executors: [{ digest: NOTARY, guardianIndex: 2 }] }, { executors: [{ digest: NOTARY }] }];
     for (const policies of [changed(before, now), changed(now, before)])

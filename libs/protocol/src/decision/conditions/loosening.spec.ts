@@ -23,3 +23,11 @@ it('keeps the heirs of one policy if the other names nobody', () => {
   const forAnyone = { ...TERMS, named: [], asksNamed: false };
   expect([strictest(forBen, forAnyone), strictest(forAnyone, forBen)]).toEqual([forBen, forBen]);
 });
+
+it('keeps the demands of the recovery path if either set of conditions has them', () => {
+  const throughRecovery = { ...TERMS, isThroughRecovery: true };
+  expect([strictest(TERMS, throughRecovery), strictest(throughRecovery, TERMS)]).toEqual([
+    throughRecovery,
+    throughRecovery,
+  ]);
+});

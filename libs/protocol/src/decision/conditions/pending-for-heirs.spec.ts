@@ -34,3 +34,11 @@ it('lists nothing for a removal or a stricter condition', () => {
   const removed = inheritancePolicyOf(3, 110, { ...naming(NOTARY), notBefore: 900 * DAY });
   expect(onDay(111, first, added, removed)).toEqual(NOTHING);
 });
+
+it('gives each change its own date, in whatever order the policies are listed', () => {
+  const loosened = inheritancePolicyOf(3, 110, { ...naming(NOTARY, SPOUSE), standIn: true });
+  expect(onDay(120, loosened, added, first)).toEqual({
+    heirs: [{ digest: SPOUSE, from: 130 * DAY }],
+    looserFrom: 140 * DAY,
+  });
+});

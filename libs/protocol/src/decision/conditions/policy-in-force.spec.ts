@@ -35,6 +35,19 @@ describe.each(EPOCHS)('the recovery policy in force in epoch $epoch', ({ members
     const policies = [signed(2, known(2, 5, { delaySeconds: 20 })), signed(1, known(2, 9, { delaySeconds: 10 }))];
     expect(inForce(policies, 100).delaySeconds).toBe(20);
   });
+  it('keeps the conditions of a policy that may be a thief’s, although one of its number was signed later', () => {
+    const [strict, loose] = [known(2, 5, { delaySeconds: 20 }), known(2, 9, { delaySeconds: 10 })];
+    const doubtful = { ...strict, body: { ...strict.body, issuedAt: 1 }, replacesEarlier: false };
+    const later = { ...loose, body: { ...loose.body, issuedAt: 2 } };
+    expect(inForce([doubtful, later], 100).delaySeconds).toBe(20);
+  });
+  it('follows the later arrival of two policies with one number and one time of signing', () => {
+    const policies = [known(2, 5, { delaySeconds: 20 }), known(2, 9, { delaySeconds: 10 })].map((policy) => ({
+      ...policy,
+      body: { ...policy.body, issuedAt: 1 },
+    }));
+    expect([policies, policies.toReversed()].map((each) => inForce(each, 100).delaySeconds)).toEqual([10, 10]);
+  });
   it('applies a stricter policy at once, even to an open claim', () => {
     const policies = [known(1, 0, { delaySeconds: 10 }), known(2, 5, { delaySeconds: 20, approvals: 4 })];
     expect(inForce(policies, 6)).toMatchObject({ delaySeconds: 20, approvals: 4 });

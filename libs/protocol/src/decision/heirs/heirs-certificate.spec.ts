@@ -3,7 +3,14 @@ import { CLAIM_ID, NOW, voteOf } from '../../claims/claims.fixture.js';
 import { EPOCHS, FIRST } from '../../membership/members.fixture.js';
 import type { HeirsTerms } from '../conditions/heirs-terms.js';
 import type { KnownVote } from '../votes/vote.js';
-import { agreedNames, approvalsForHeirs, effectiveMatches, heirsCertificate, type Match } from './heirs-certificate.js';
+import {
+  agreedNames,
+  approvalsForHeirs,
+  effectiveMatches,
+  heirsCertificate,
+  identifiedHeirs,
+  type Match,
+} from './heirs-certificate.js';
 import {
   approvalBy,
   BACKUP,
@@ -186,8 +193,62 @@ describe('when a guardian signs several matches', () => {
     expect(pick(first, second)).toEqual([second.id]);
   });
 
+  it('uses the match with the smaller id among equal numbers', () => {
+    const matches = [matchBy(1), matchBy(1, { backups: [] })];
+    expect(pick(...matches)).toEqual(
+      matches
+        .map(({ id }) => id)
+        .sort()
+        .slice(0, 1),
+    );
+  });
+
   it('breaks a tie between equal numbers deterministically', () => {
     const [one, two] = [matchBy(1), matchBy(1, { backups: [] })];
     expect(pick(one, two)).toEqual(pick(two, one));
+  });
+});
+
+describe('the confirmed heirs of a backup', () => {
+  const QUORUM = [1, 2, 3];
+  const named = [NOTARY, SPOUSE].map((digest) => ({ digest, guardianIndex: null }));
+  const heirsWith = (
+    matches: readonly Match[],
+    terms: Partial<HeirsTerms> = {},
+    checks = ['register', 'copy', 'copy'],
+  ) =>
+    identifiedHeirs({
+      claimId: CLAIM_ID,
+      backupId: BACKUP,
+      ballot: ballotsWith(checks.map((check, at) => approvalBy(at + 1, { check })))[0],
+      matches: effectiveMatches(matches),
+      terms: { ...TERMS, named, ...terms },
+    });
+  const matchedAs = (changes: object = {}) => QUORUM.map((index) => matchBy(index, changes));
+  const anyone = { asksNamed: false, named: [] };
+
+  it('include a named heir whom q guardians identify, even if too few have joined', () => {
+    expect(heirsWith(matchedAs(), { together: 2 })).toEqual([CLAIM_ID]);
+  });
+
+  it('include a named heir who has joined, and not a claimant who is not named', () => {
+    expect(heirsWith(matchedAs(personsOf([CLAIM_ID, digestOf('stranger')], [JOIN, SPOUSE])))).toEqual([JOIN]);
+  });
+
+  it('are the claimant alone if the owner named nobody', () => {
+    expect(heirsWith(matchedAs(personsOf([CLAIM_ID, null], [JOIN, null])), anyone)).toEqual([CLAIM_ID]);
+  });
+
+  it('are nobody while only q − 1 approvers have matched the backup', () => {
+    expect(heirsWith(matchedAs().slice(0, -1), anyone)).toEqual([]);
+  });
+
+  it('are nobody while one of q approvers has not seen a required document', () => {
+    const matches = [matchBy(1, appointed), matchBy(2, appointed), matchBy(3)];
+    expect(heirsWith(matches, { papers: ['appointment'] })).toEqual([]);
+  });
+
+  it('are nobody while every approver has checked the death from a copy', () => {
+    expect(heirsWith(matchedAs(), {}, ['copy', 'copy', 'copy'])).toEqual([]);
   });
 });

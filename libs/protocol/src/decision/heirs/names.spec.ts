@@ -99,3 +99,25 @@ it('confirms only a name that an inheritance claim gives', () => {
   for (const changes of [{}, { kind: 'recovery', identityDigest: MAIDEN }])
     expect(confirm(changes)).toThrow(expect.objectContaining({ code: 'WRONG_SUBJECT' }));
 });
+
+describe('after a reshare that lowers a quorum, a name', () => {
+  const readBy = (readers: readonly number[]) => {
+    const votes = quorumOf(FIRST).map((index) =>
+      approvalBy(index, { names: readers.includes(index) ? [NAME, MAIDEN] : [NAME] }),
+    );
+    const lowered = { config: SECOND.config, votes: [], since: { epoch: 2, at: 0 } };
+    return nameStateOf(MAIDEN, { claimId: CLAIM_ID, ballots: [...ballotsWith(votes), lowered], confirmations: [] });
+  };
+
+  it('stays searched if q approvers had read it, and they need not say so again', () => {
+    expect(readBy([1, 2, 3])).toEqual({ digest: MAIDEN, confirmedBy: [1, 2, 3], searchedSince: expect.any(Number) });
+  });
+
+  it('has lapsed if fewer had read it', () => {
+    expect(readBy([1, 2])).toEqual({ digest: MAIDEN, confirmedBy: [], searchedSince: null, hasLapsed: true });
+  });
+
+  it('has not lapsed if nobody had read it', () => {
+    expect(readBy([])).toEqual({ digest: MAIDEN, confirmedBy: [], searchedSince: null });
+  });
+});

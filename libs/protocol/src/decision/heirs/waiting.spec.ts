@@ -4,7 +4,7 @@ import { NOW } from '../../claims/claims.fixture.js';
 import { FIRST } from '../../membership/members.fixture.js';
 import { parseGuardianIndex } from '../../membership/federation-size.js';
 import { approvalBy, certifiedBy, DAY, TERMS } from './heirs.fixture.js';
-import { bounceInForce, waitingOf, waitingSince, type Certified, type WaitingFacts } from './waiting.js';
+import { bounceInForce, firstWarning, waitingOf, waitingSince, type Certified, type WaitingFacts } from './waiting.js';
 
 const { size } = FIRST.config;
 const q = size.approvalThreshold;
@@ -175,4 +175,8 @@ it('counts a warning at the start of a continued claim before a late one of its 
     holds: [],
   };
   expect(waitingOf(facts({ earlier, since: NOW + 10 * DAY, toldAt: NOW + 20 * DAY })).until).toBe(NOW + 30 * DAY);
+});
+
+it('counts the owner as not warned if no warning reached her under either claim', () => {
+  expect(firstWarning({ isOwnerTold: false }, { isOwnerTold: false })).toEqual({ isOwnerTold: false });
 });
