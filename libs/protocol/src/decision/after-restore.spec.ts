@@ -156,6 +156,18 @@ describe('a lost renewal', () => {
     expect(story.change('a', delay(2)).wait(10).claim().approve().outlook()).toEqual({ a1: 112 });
   });
 
+  it('lets a continuation inherit no waiting from the time in which its predecessor was hidden', () => {
+    const story = new Story().enrol('a', 'phone', heirs());
+    const first = story.heirs();
+    drop(story.wait(1).renew('a').erase('a2').wait(19));
+    expect(story.heirs(first).outlook()).toEqual({ a1: 50 });
+  });
+
+  it('is closed on a node that still holds it, where its predecessor opens too', () => {
+    const story = drop(new Story().enrol('a').wait(1).renew('a').wait(98));
+    expect(story.claim().approve().outlook()).toEqual({ a1: 101, a2: 'BACKUP_SUPERSEDED' });
+  });
+
   it('keeps out an heir whom it had replaced or removed', () => {
     expect(
       drop(lost(heirs(), heirs({}, 'sister')))

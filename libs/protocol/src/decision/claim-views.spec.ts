@@ -1,5 +1,12 @@
 import { describe, expect, it } from '@jest/globals';
-import { itemsAtStake, itemStatusOf, visibleVersions } from './claim-views.js';
+import {
+  hasRestartedWait,
+  hasUnmatched,
+  itemsAtStake,
+  itemStatusOf,
+  visibleVersions,
+  withoutUnmatched,
+} from './claim-views.js';
 import { isOpenTo } from './claimed-versions.js';
 import { deriveOwners } from './owner/owner-state.js';
 import { DAY, START, Story, willFor, type Claim, type Unsigned } from './story.fixture.js';
@@ -181,5 +188,97 @@ describe.each([
     expect(dayAfter()).toEqual([2, since]);
     claim.approve([6]).reject(2).story.reshare();
     expect(dayAfter(3, 4, 6)).toBeNull();
+  });
+});
+
+describe('what a claimant learns of a backup that is locked by a name', () => {
+  function withDroppedSentence(): Story {
+    const story = new Story().enrol('a', 'phone', { recovery: {} }).wait(1);
+    story.byName.add('a');
+    return story.renew('a');
+  }
+  function withAddedSentence(): Story {
+    const story = new Story().enrolByName('a').wait(1);
+    story.byName.delete('a');
+    return story.renew('a');
+  }
+  const deleted = () => new Story().enrolByName('a').delete('a').wait(7);
+  const listedTo = (claim: Claim) => withoutUnmatched(claim.derive().versions).map(({ manifestId }) => manifestId);
+  function isToldOfUnmatched(claim: Claim): boolean {
+    const { state, versions } = claim.derive();
+    return hasUnmatched(state, versions);
+  }
+
+  it('leaves out the replaced version with a sentence too, because it would reveal the id', () => {
+    expect(listedTo(withDroppedSentence().enrol('b').wait(7).claim().approve())).toEqual(['b1']);
+  });
+
+  it('lists only the new version once she has added a sentence, and asks for no match', () => {
+    const claim = withAddedSentence().claim().approve();
+    expect(listedTo(claim)).toEqual(['a2']);
+    expect(isToldOfUnmatched(claim)).toBe(false);
+  });
+
+  it('says that it is unmatched, also beside a backup with a sentence', () => {
+    expect(isToldOfUnmatched(new Story().enrolByName('a').enrol('b').claim().approve())).toBe(true);
+  });
+
+  it.each([
+    ['was renamed', () => new Story().enrolByName('a').wait(1).renew('a'), 'a1'],
+    ['has just lost its sentence', withDroppedSentence, 'a2'],
+  ])('says that it is unmatched if it %s, and no version under the claimed name can open', (_, story, covered) => {
+    const claim = story().claim().approve();
+    claim.changes = { covers: new Set([covered]) };
+    expect(claim.version(covered).isClaimable).toBe(false);
+    expect(isToldOfUnmatched(claim)).toBe(true);
+  });
+
+  it('says that a deleted one is unmatched, until guardians have matched a backup to her', () => {
+    const claim = deleted().enrol('b').enrolByName('c').claim().approve();
+    claim.changes = { covers: new Set(['a1', 'b1']) };
+    expect(isToldOfUnmatched(claim)).toBe(true);
+    claim.changes = {};
+    expect(isToldOfUnmatched(claim.matchBackup('c'))).toBe(false);
+  });
+
+  it('shows it to a recovery as soon as it is matched, before any delay has passed', () => {
+    const { state, versions } = new Story().enrolByName('a').enrol('b').claim().approve().matchBackup('a').derive();
+    expect(visibleVersions(state, versions, START).map(({ manifestId }) => manifestId)).toEqual(['a1']);
+  });
+});
+
+describe('a renewal under a claim', () => {
+  const isShownAsRestart = (claim: Claim) => hasRestartedWait(claim.derive().state, claim.version('a2'));
+
+  it.each([
+    [0, false],
+    [1, true],
+  ])('that follows the approval by %i ms shows as a restart of the wait: %s', (milliseconds, isRestart) => {
+    const claim = new Story().enrol('a').claim().approve();
+    claim.story.now += milliseconds;
+    claim.story.renew('a');
+    expect(isShownAsRestart(claim)).toBe(isRestart);
+  });
+
+  it('shows as a restart on a node that lacks its commit', () => {
+    const claim = new Story().enrol('a').claim().approve();
+    claim.story.wait(1).renew('a').item('a').commits.pop();
+    expect(isShownAsRestart(claim)).toBe(true);
+  });
+
+  it('shows as no restart if the wait began only with a later approval', () => {
+    const claim = new Story()
+      .enrol('a', 'phone', { recovery: { approvals: 4 } })
+      .claim()
+      .approve();
+    claim.story.wait(1).renew('a').wait(1);
+    expect(isShownAsRestart(claim.approve([4]))).toBe(false);
+  });
+
+  it('shows as no restart if the approvals came after the claim had expired', () => {
+    const claim = new Story().enrol('a').claim();
+    claim.story.wait(31);
+    claim.approve().story.wait(1).renew('a');
+    expect(isShownAsRestart(claim)).toBe(false);
   });
 });

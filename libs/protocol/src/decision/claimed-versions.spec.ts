@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
-import { isItemReleased } from './owner/fresh-start.js';
+import { isItemReleased, openingsOf } from './owner/fresh-start.js';
 import { deriveOwners } from './owner/owner-state.js';
-import { DAY, START, Story } from './story.fixture.js';
+import { DAY, START, Story, willFor } from './story.fixture.js';
 
 describe('the versions under a claim', () => {
   it("leave out the owner's versions under another name", () => {
@@ -77,4 +77,45 @@ it('counts an item as released after a release of its own, but not after a mere 
     false,
     false,
   ]);
+});
+
+it('counts no version as opened on the word of other guardians alone', () => {
+  const { story } = new Story().enrol('a').claim().open('a1', [2, 3, 4]);
+  expect(openingsOf(story.releases, story.membership)).toEqual([]);
+});
+
+it('does not show a continuation the release to the claim before it as its own', () => {
+  const story = new Story().enrol('a');
+  const first = story.heirs();
+  story.wait(30);
+  const second = story.heirs(first.open('a1'));
+  expect([first, second].map((claim) => claim.version('a1').state.status)).toEqual(['released', 'waiting']);
+});
+
+it('tells a recovery on both versions from when a new claim needs no dropped sentence', () => {
+  const story = new Story().enrol('a', 'phone', { recovery: {} }).wait(1);
+  story.byName.add('a');
+  const claim = story.renew('a').wait(4).claim().approve();
+  expect(claim.derive().versions).toMatchObject([
+    { manifestId: 'a1', unclaimable: null, claimAgainAt: START + 8 * DAY },
+    { manifestId: 'a2', unclaimable: 'loosened', claimAgainAt: START + 8 * DAY },
+  ]);
+});
+
+it('calls the version before a lost renewal hidden, unless she has deleted the backup', () => {
+  const story = new Story().enrol('a').wait(1).renew('a').erase('a2');
+  expect(story.claim().version('a1').isHidden).toBe(true);
+  expect(story.wait(1).delete('a').claim().version('a1').isHidden).toBe(false);
+});
+
+it('binds a recovery by a longer delay that the report of another claim covers', () => {
+  const story = new Story()
+    .enrol('a')
+    .wait(2)
+    .change('a', { ...willFor(), recovery: { delaySeconds: 9 * 86_400 } });
+  story
+    .claim()
+    .approve()
+    .override('phone', START + DAY);
+  expect(story.wait(8).claim().approve().outlook()).toEqual({ a1: 19 });
 });

@@ -1,7 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
+import { LIMITS } from '../limits.js';
 import { FederationSize } from '../membership/federation-size.js';
 import { itemStatusOf } from './claim-views.js';
 import { releaseDecision } from './release-decision.js';
+import { decisionDeadline } from './status/claim-state.js';
 import { DAY, START, Story, willFor, type Claim } from './story.fixture.js';
 
 const EXPIRED = 'CLAIM_EXPIRED';
@@ -134,6 +136,13 @@ describe('an inheritance claim', () => {
       status,
       matched,
     ]);
+  });
+
+  it('has 180 days from an admission in the last moment, and gains nothing from a later one', () => {
+    const lastMoment = START + LIMITS.unadmittedClaimSeconds * 1000;
+    const deadlineAfter = (admittedAt: number) =>
+      decisionDeadline({ kind: 'inheritance', openedAt: START, admittedAt });
+    expect([deadlineAfter(lastMoment), deadlineAfter(lastMoment + 1)]).toEqual([lastMoment + 180 * DAY, lastMoment]);
   });
 
   it('opens for 90 days after the override of a former key’s veto', () => {

@@ -1,6 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
+import { FederationSize } from '../membership/federation-size.js';
 import { FIRST } from '../membership/members.fixture.js';
 import { hasRestartedWait } from './claim-views.js';
+import { deriveClaim } from './derive-claim.js';
+import { deriveOwners } from './owner/owner-state.js';
 import { DAY, START, Story, willFor } from './story.fixture.js';
 
 const VETOED = 'CLAIM_VETOED';
@@ -384,4 +387,51 @@ describe('when a veto is signed by another key than an item’s', () => {
     claim.vetoes.push({ ...claim.vetoes[0]!, backupId: 'erased', isUnplaced: true });
     expect(claim.outlook().a1).toBe(VETOED);
   });
+});
+
+describe('a claim whose approvals have been cut off', () => {
+  it.each([
+    ['keeps its expiry if every item has its certificate', 3, 31],
+    ['gets its whole time again if one item asks for more approvals', 5, 50],
+  ])('by a lower quorum %s', (_, approvals, day) => {
+    const story = new Story().enrol('a').enrol('b', 'phone', { recovery: { approvals } });
+    const claim = story.claim().approve();
+    story.wait(20).reshare({ size: FederationSize.of(5, 3, 4) });
+    expect(claim.derive().state.expiresAt).toBe(START + day * DAY);
+  });
+
+  it('for theft does not show as released after a mere request', () => {
+    const claim = new Story().enrol('a').claim().approve().open('a1', ['claimant']);
+    claim.story.wait(2).reshare({ afterTheft: true });
+    expect(claim.derive().state.status).toBe('open');
+  });
+
+  it('for theft does not show as released because the claim that it continues was', () => {
+    const story = new Story().enrol('a');
+    const first = story.heirs();
+    const second = story.wait(30).heirs(first.open('a1'));
+    story.wait(1).reshare({ afterTheft: true });
+    expect([first, second].map((claim) => claim.derive().state.status)).toEqual(['released', 'open']);
+  });
+});
+
+it('gives a continuation the earlier permission, also where several claims share the derived owners', () => {
+  const story = new Story().enrol('a').wait(2).renew('a', willFor('thief'));
+  const first = story.heirs().override('phone', START + DAY);
+  const { record } = story.wait(90).heirs(first);
+  const { membership, now } = story;
+  const items = [...story.items.values()];
+  const owners = deriveOwners(items, { kind: 'inheritance', claimIds: [] }, now);
+  const { versions } = deriveClaim(record, { items, owners }, { membership, self: null, now });
+  expect(versions.filter(({ isClaimable }) => isClaimable).map(({ manifestId }) => manifestId)).toEqual(['a1']);
+});
+
+it('does not count the take-over of a will as an opening that bars later versions', () => {
+  const story = new Story().enrol('a').enrol('will', 'phone', { inheritance: willFor().inheritance });
+  const claim = story.claim().approve();
+  const { claimId } = claim;
+  const takeOver = { ...story.wait(2).act('will', 'new'), claimId, manifestId: 'will1', isUnopened: true };
+  Object.assign(story.item('will'), { ownerKey: 'new', takeOvers: [takeOver] });
+  story.wait(1).renew('a');
+  expect(claim.outlook().a2).toBe(4);
 });

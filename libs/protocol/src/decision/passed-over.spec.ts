@@ -47,6 +47,17 @@ describe('when an owner takes over the version before a thief’s, and does not 
     expect(claimable(reaffirmed().wait(-42).renew('a').wait(42))).toEqual(['a3']);
   });
 
+  it('passes over his version even if he postdated its commit', () => {
+    const story = reaffirmed();
+    Object.assign(story.item('a').commits[1]!, { committedAt: story.now });
+    expect(claimable(story)).toEqual(['a1']);
+  });
+
+  it('passes over no version that was committed only at the moment of the take-over', () => {
+    const story = takeOver(new Story().enrol('a').wait(1).renew('a').wait(-1), 'second');
+    expect(claimable(story.change('a', willFor()).wait(40))).toEqual(['a2']);
+  });
+
   it('leaves both versions to a recovery, for which the override counts', () => {
     expect(claimable(reaffirmed().undatedOverride('a', 'phone'), 'recovery')).toEqual(['a1', 'a2']);
   });

@@ -105,6 +105,12 @@ describe.each(EPOCHS)('the release decision in epoch $epoch', (federation) => {
       'fewer than the policy asks',
       { approvals: q, approvalsNeeded: q + 1 },
     ],
+    [
+      'NOT_MATCHED',
+      { votes: votes(q), now: due, approvals: q + 1, change: { isUnmatched: true } },
+      'too few matches',
+      {},
+    ],
     ['BACKUP_NOT_FOUND', { votes: votes(q), now: due, change: { backup: null } }, 'no such backup', {}],
     ['CLAIM_VETOED', { votes: votes(q), now: due, vetoed: true }, 'a veto', {}],
     ['DELAY_NOT_OVER', { votes: votes(q), now: due - 1 }, 'an hour less a millisecond', { releasableAt: due }],

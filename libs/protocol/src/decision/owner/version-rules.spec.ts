@@ -105,6 +105,15 @@ describe('when a backup is replaced or deleted', () => {
   });
 
   it.each([
+    [-1, false],
+    [0, true],
+    [7 * DAY - 1, true],
+    [7 * DAY, false],
+  ])('occupies a version slot %i ms after its date of closing: %s', (later, isOccupied) => {
+    expect(occupiesVersionSlot(10 * DAY, 10 * DAY + later)).toBe(isOccupied);
+  });
+
+  it.each([
     [7, RECOVERY],
     [30, WILL],
   ])('applies a deletion after %i days, unless a claim was opened before then', (days, header) => {
