@@ -138,6 +138,34 @@ describe('the conditions on offer after a take-over', () => {
   });
 });
 
+describe('the policies that may be her last', () => {
+  function candidates(story: Story, lostOn?: number) {
+    const { item, version } = view(story);
+    return candidatePolicies(item, version, story.now, lostOn === undefined ? null : START + lostOn * DAY);
+  }
+  const numbers = (policies: readonly { body: { number: number } }[]) => policies.map(({ body }) => body.number);
+
+  it('are only the newest if it has stood for 30 days', () => {
+    expect(numbers(candidates(takeOver(stolen())))).toEqual([3]);
+  });
+
+  it('are all of them, each once, if an override covers her first and her new key has not chosen', () => {
+    const story = takeOver(overridden(stolen(), -1)).change('a', willFor('dora'));
+    expect(numbers(candidates(story))).toEqual([1, 2, 3, 4]);
+  });
+
+  it('are marked as from after the loss only if a former key signed them', () => {
+    const story = takeOver(overridden(stolen(), 150)).change('a', willFor('dora'));
+    expect(candidates(story, 150).map(({ isAfterLoss }) => isAfterLoss)).toEqual([false, true, false]);
+  });
+
+  it('are offered as the last of several equal ones if all are from after the loss', () => {
+    const story = takeOver(stolen().change('a', willFor('thief')).change('a', willFor('thief')));
+    const compared = candidates(story, 150).map((each) => ({ ...each, content: JSON.stringify(each.body.paths) }));
+    expect(numbers(findPolicyChoice(compared, view(story).version)!.offered)).toEqual([2, 5]);
+  });
+});
+
 describe('the heirs of an item that was taken over', () => {
   const isBlocked = (story: Story, changes: object = {}) =>
     areHeirsBlocked({ ...view(story).version, ...changes }, view(story, 'inheritance'), story.membership, story.now);
@@ -155,6 +183,16 @@ describe('the heirs of an item that was taken over', () => {
 
   it.each(['a1', 'a2'])("are blocked by a thief's version if she takes over %s", (manifestId) => {
     expect(isBlocked(takeOver(overridden(changed().renew('a', willFor('cara')), 150).wait(7), manifestId))).toBe(true);
+  });
+
+  it.each<[string, (story: Story) => Story]>([
+    ['exclusion of heirs', (story) => story.change('a', { recovery: { heirs: false } })],
+    ['version', (story) => story.renew('a')],
+  ])("are blocked by a thief's %s that is void only for recoveries", (_, steal) => {
+    const story = takeOver(steal(new Story().enrol('a', 'phone', { recovery: {} }).wait(2)).wait(7));
+    const forHeirs = view(story, 'inheritance');
+    const { version } = view(story.undatedOverride('a', 'phone'));
+    expect(areHeirsBlocked(version, forHeirs, story.membership, story.now)).toBe(true);
   });
 
   it('are not blocked by an override that covers no change', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { DAY, Story, willFor, type Claim, type Unsigned } from '../story.fixture.js';
-import { day, divorced, heir } from './theft.fixture.js';
+import { day, divorced, heir, onlyWill } from './theft.fixture.js';
 
 const HOUR = DAY / 24;
 const dateOf = (days: number) => new Date(day(days)).toISOString().slice(0, 10);
@@ -33,6 +33,16 @@ describe('a policy from after the certified day of death', () => {
     expect(outcomes(changedAfter(48, willFor('cara'), slow))[0]).toBe(180);
     const open = new Story().enrol('a', 'phone', willFor('', { executors: [] }));
     expect(outcomes(changedAfter(48, willFor('thief'), open))[1]).toBe(UNNAMED);
+  });
+
+  it('is no veto if it excludes heirs from a recovery path that they do not use', () => {
+    const excluding = { ...willFor('cara'), recovery: { heirs: false } };
+    expect(heir(changedAfter(48, excluding)).outlook().a1).toBe(110);
+  });
+
+  it('is a veto if it excludes heirs from the only path, whatever else the key has staged', () => {
+    const story = changedAfter(48, { recovery: { heirs: false } }, new Story().enrol('a', 'phone', { recovery: {} }));
+    expect(heir(story.stage('a', onlyWill('thief'))).outlook().a1).toBe('CLAIM_VETOED');
   });
 
   it('is judged by the latest day that q approvers reach', () => {

@@ -102,6 +102,17 @@ describe('a dated override', () => {
     expect(periods(sign(claim, 5, 4))).toEqual([[5, 29, null]]);
   });
 
+  it('is not completed a millisecond after a signer’s rejection', () => {
+    const claim = sign(opened(), 5, 1, 2).reject(1);
+    claim.story.now += 1;
+    expect(periods(sign(claim, 5, 3))).toEqual([]);
+  });
+
+  it('loses a rejecting guardian’s new signature after a revocation', () => {
+    const claim = later(sign(later(signed().revoke()), 5, 1, 2)).reject(1);
+    expect(periods(sign(later(claim), 5, 3))).toEqual(ENDED);
+  });
+
   it('is revoked by q distinct guardians of one config, who need not have signed it', () => {
     const claim = signed().revoke('laptop').revoke('phone', undefined, [4, 5, 5]);
     claim.story.reshare();
@@ -120,6 +131,27 @@ describe('a dated override', () => {
     expect(periods(claim)).toEqual(STANDING);
     expect(periods(claim.revoke('phone', day(9), [4]))).toEqual([...ENDED, [9, 27, null]]);
     expect(periods(later(claim).reject(1))).toEqual([...ENDED, [9, 27, null]]);
+  });
+});
+
+describe('after an override in the stored form, her choice is needed', () => {
+  function stored(): Claim {
+    const claim = opened();
+    claim.story.needsChoice = false;
+    sign(claim, 5, 1, 2, 3).story.needsChoice = true;
+    return later(claim);
+  }
+  const standing = ({ story }: Claim) => story.item('a').overrides.filter(({ endedAt }) => endedAt === null);
+
+  it('for an earlier date that guardians sign today', () => {
+    expect(standing(sign(stored(), 2, 1, 2, 3))).toMatchObject([
+      { since: day(5), needsChoice: false },
+      { since: day(2), needsChoice: true },
+    ]);
+  });
+
+  it('for the same date, if they revoke it and sign again', () => {
+    expect(standing(sign(later(stored().revoke()), 5, 1, 2, 3))).toMatchObject([{ since: day(5), needsChoice: true }]);
   });
 });
 
@@ -148,6 +180,8 @@ describe('the date that a guardian may sign', () => {
   it.each<[string, number | undefined, typeof death | undefined, object | null, unknown]>([
     ['required of the owner', undefined, undefined, null, 'SINCE_INVALID'],
     ['any past time for the owner', 1, undefined, hers, 1],
+    ['the start of 1970 at the earliest', 0, undefined, null, 0],
+    ['not before 1970', -1, undefined, null, 'SINCE_INVALID'],
     ['the present', NOW, undefined, null, NOW],
     ['not the future', NOW + 1, undefined, null, 'SINCE_INVALID'],
     ['the death by default', undefined, death, hers, DIED],

@@ -1,5 +1,5 @@
 import { expect, it } from '@jest/globals';
-import { reasonOf } from './vote-reason.js';
+import { isReservedNote, reasonOf } from './vote-reason.js';
 
 const GIVEN_UP = 'The claimant no longer uses this claim. Its override stands.';
 const MET_ALIVE =
@@ -17,4 +17,13 @@ it.each([
 
 it('finds no reason in a vote that gives none', () => {
   expect([reasonOf({}), reasonOf({ reason: null })]).toEqual([null, null]);
+});
+
+it.each([
+  [GIVEN_UP, true],
+  [MET_ALIVE, true],
+  ['He lied.', false],
+  [null, false],
+])('reserves the note %j only if it would pass for a fixed reason', (note, isReserved) => {
+  expect(isReservedNote(note)).toBe(isReserved);
 });
