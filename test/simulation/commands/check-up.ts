@@ -1,4 +1,4 @@
-import { checkUp as runCheckUp } from '@wardkeep/client/internal';
+import { checkUp as runCheckUp, checkUpFully, type CheckUpResult } from '@wardkeep/client/internal';
 import { readHoldings } from '../invariants/holdings.js';
 import { checkHomeOn } from '../invariants/home.js';
 import { checkOwnersView } from '../invariants/truth.js';
@@ -28,9 +28,16 @@ export const checkUp = command({
     if (wasResharing) return;
     checkOwnersView(life, item, result);
     await checkHomeOn(life, item.device);
-    const healthy = result.backups.find(({ backupId }) => backupId === item.backupId)?.healthy ?? 0;
-    // A node may repair a payload when a check-up makes it notice the damage.
-    if (healthy > (await countIntact()) || (healthy < before && !version.isLost))
-      life.fail('check-up', `it counts ${healthy} healthy holders of ${version.name}, but there are ${before}`);
+    const checkCount = async ({ backups }: CheckUpResult, mayBeSlow: boolean): Promise<number> => {
+      const health = backups.find(({ backupId }) => backupId === item.backupId);
+      const healthy = health?.healthy ?? 0;
+      const slow = [...(health?.guardians.values() ?? [])].filter((each) => mayBeSlow && each === 'slow').length;
+      // A node may repair a payload when a check-up makes it notice the damage.
+      if (healthy > (await countIntact()) || (healthy + slow < before && !version.isLost))
+        life.fail('check-up', `it counts ${healthy} healthy holders of ${version.name}, but there are ${before}`);
+      return slow;
+    };
+    // An overloaded guardian can miss the quick result, and the apps then wait for him.
+    if ((await checkCount(result, true)) > 0) await checkCount(await life.onDevice(item.device, checkUpFully), false);
   },
 });
