@@ -49,3 +49,28 @@ describe('when one of five guardians hangs, or is always late', () => {
     expect(found.claimCount).toBe(1);
   });
 });
+
+describe('when the renewal after a recovery needs a guardian who hangs', () => {
+  let found: Measured<'slow-renewal'>;
+  beforeAll(() => {
+    found = play('slow-renewal');
+  }, TIMEOUT_MS);
+
+  it('returns all her wallets within three seconds', () => {
+    expect(found.map(({ missing, ms }) => [missing, ms <= 3000])).toEqual([
+      [0, true],
+      [0, true],
+    ]);
+  });
+
+  it('calls the renewal pending, and the backup not outdated', () => {
+    for (const { meanwhile } of found) {
+      expect(meanwhile).toContain('pending');
+      expect(meanwhile).not.toContain('outdated');
+    }
+  });
+
+  it('finishes it unasked once he responds, even late', () => {
+    for (const each of found) expect(each).toMatchObject({ afterwards: [], versions: [2] });
+  });
+});

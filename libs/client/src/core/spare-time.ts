@@ -75,6 +75,10 @@ type OperationContext = ClientContext & { readonly [SPARE_TIME]?: SpareTime | un
 /** A round outside any operation has the whole allowance. */
 const spareTimeOf = (context: OperationContext): SpareTime => context[SPARE_TIME] ?? { spentMs: 0, slow: new Set() };
 
+/** The guardians who have not been slow in this operation. */
+export const promptAmong = (context: ClientContext, guardians: readonly GuardianApi[]): GuardianApi[] =>
+  guardians.filter((each) => !spareTimeOf(context).slow.has(nameOf(each)));
+
 /** A context whose calls share one allowance. An operation that is part of another, by default its context's, shares that one's. */
 export const asOneOperation = <Context extends ClientContext>(
   context: Context,

@@ -51,8 +51,13 @@ export interface EnrolRequest extends VersionToEnrol, ReceiptOptions {
   readonly mayMakeNewKey?: boolean | undefined;
 }
 
-/** `isRecovered` marks a recovery's own renewal. It saves nothing new, so no claim holds it up. */
-type VersionRequest = EnrolRequest & { readonly isRecovered?: boolean; readonly isNewMemorable?: boolean | undefined };
+interface VersionRequest extends EnrolRequest {
+  /** Marks a recovery's own renewal. It saves nothing new, so no claim holds it up. */
+  readonly isRecovered?: boolean;
+  /** Leaves the version pending rather than wait long for a slow guardian. */
+  readonly isBrief?: boolean;
+  readonly isNewMemorable?: boolean | undefined;
+}
 
 /** Bounds resealing after guardians report a higher version number or a new epoch. */
 const MAX_ATTEMPTS = 3;
@@ -170,7 +175,7 @@ async function enrolWithKey(
     const used = { ...next.numbers, origin: sealed.origin };
     const options = { ...clampReceipts(current, request), isUnattended: request.isUnattended };
     try {
-      return await stageAndCommit(context, current, stored, { ...options, beforeCommit });
+      return await stageAndCommit(context, current, stored, { ...options, isBrief: request.isBrief, beforeCommit });
     } catch (error) {
       if (isKeyReported(error) && mayMakeNewKey)
         return sealAndEnrol(context, current, request, { ...FIRST_NUMBERS, hasNewKey: true });

@@ -104,8 +104,14 @@ export async function checkWalletsWith(
     each.type === 'replaced' || each.type === 'put-off' ? each.backupId : [],
   );
   const stored = await storedNotices(state, wallets, gone);
-  const known = stored.filter((each) => each.type !== 'outdated' || !replaced.includes(each.backupId));
   const resumable = unfinished.filter((each) => each.type !== 'pending' || !gone.includes(each.backupId));
+  // A backup that lacks only the renewal after its recovery needs no update beside the one that has begun.
+  const renewing = resumable.flatMap((each) => (each.type === 'pending' ? each.backupId : []));
+  const known = stored.filter(
+    (each) =>
+      each.type !== 'outdated' ||
+      !(replaced.includes(each.backupId) || (each.invites?.length === 0 && renewing.includes(each.backupId))),
+  );
   // Guardians also report that they cannot send mail if they have no address.
   const isKnown = (notice: WalletNotice): boolean =>
     'backupId' in notice && known.some((each) => each.type === notice.type && each.backupId === notice.backupId);

@@ -85,7 +85,8 @@ const WORDINGS: { readonly [Type in WalletNotice['type']]: (notice: Notice<Type>
   'restore-unfinished': (_, p) => p.pair('wallet.restoring'),
   invalid: (_, p) => p.pair('wallet.invalid'),
   unprotected: (_, p) => p.pair('wallet.unprotected'),
-  outdated: ({ needsPhrase }, p) => p.pair('wallet.outdated', needsPhrase && p.say('wallet.needsPhrase')),
+  outdated: ({ invites, needsPhrase }, p) =>
+    p.pair(invites?.length === 0 ? 'wallet.unrenewed' : 'wallet.outdated', needsPhrase && p.say('wallet.needsPhrase')),
   'change-unfinished': ({ subject }, p) => p.pair(`wallet.changes.${subject}`),
   pending: ({ isWaiting }, p) =>
     isWaiting ? wording(p.say('wallet.pending.title'), p.say('wallet.pendingWaits')) : p.pair('wallet.pending'),

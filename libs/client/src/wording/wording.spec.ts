@@ -48,7 +48,7 @@ const FORMS: { [Type in WalletNotice['type']]: Partial<WalletNotice & { type: Ty
   'restore-unfinished': [{}],
   invalid: [{}],
   unprotected: [{}],
-  outdated: each('needsPhrase', false, true),
+  outdated: [...each('needsPhrase', false, true), { invites: [], needsPhrase: false }],
   'change-unfinished': each('subject', 'heir', 'memorable', 'phrase', 'known-phrase', 'mail'),
   pending: each('isWaiting', false, true),
   'no-spare': [{}],

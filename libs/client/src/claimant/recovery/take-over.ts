@@ -181,7 +181,8 @@ async function renewRecovered(
     label,
     minReceipts,
   };
-  return commitRenewal(context, request, 'stored');
+  // Her secrets and her further backups must not wait for a slow guardian. If she tries again, it is for the renewal.
+  return commitRenewal(context, { ...request, isBrief: pending === undefined }, 'stored');
 }
 
 /**

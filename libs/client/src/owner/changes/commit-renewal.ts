@@ -43,7 +43,7 @@ export interface NewVersionRequest extends EnrolRequest {
  */
 export async function commitRenewal(
   context: ClientContext,
-  request: NewVersionRequest,
+  request: NewVersionRequest & { readonly isBrief?: boolean },
   source: 'newest' | 'stored' = 'newest',
 ): Promise<EnrolmentResult> {
   context = await beginOperation(context);

@@ -81,6 +81,7 @@ export async function stageAndCommit(
   stored: StoredEnrolment,
   options: ReceiptOptions & {
     readonly isUnattended?: boolean | undefined;
+    readonly isBrief?: boolean | undefined;
     readonly beforeCommit?: (() => Promise<void>) | undefined;
   },
 ): Promise<EnrolmentResult> {
@@ -95,7 +96,8 @@ export async function stageAndCommit(
     await end();
     throw error;
   };
-  const staging = await withProgress(context, 'stage', () => stage(context, federation, stored, need, end)).catch(fail);
+  const how = { need, isBrief: options.isBrief, onTurnedAway: end };
+  const staging = await withProgress(context, 'stage', () => stage(context, federation, stored, how)).catch(fail);
   await options.beforeCommit?.().catch(fail);
   const entry = await saveCommit(context, federation, stored, staging, options.isUnattended);
   const committing = await withProgress(context, 'commit', () => commit(context, federation, entry)).catch(fail);
@@ -116,9 +118,9 @@ export async function stageAndCommit(
   };
 }
 
-/** A guardian that is an epoch or a take-over behind returns like one that is offline. */
+/** A guardian that is slow, or an epoch or a take-over behind, returns like one that is offline. */
 const isAbsent = (outcome: Outcome<unknown>): boolean =>
-  outcome.kind === 'unreachable' || outcome.kind === 'moved' || mayLackTakeOver(outcome);
+  ['unreachable', 'skipped', 'moved'].includes(outcome.kind) || mayLackTakeOver(outcome);
 
 /** Rethrows an error. If absent guardians caused it, first marks the enrolment so that a check-up finishes it. */
 export async function failWaiting(context: ClientContext, stored: StoredEnrolment, error: unknown): Promise<never> {

@@ -37,18 +37,24 @@ interface Staging {
   readonly outcomes: readonly Outcome<unknown>[];
 }
 
+interface StageOptions {
+  readonly need: number;
+  /** Once q guardians have the version, waits for the rest only as long as the operation can spare, even if it needs them. */
+  readonly isBrief?: boolean | undefined;
+  /** Called before the error if a new backup can get no quorum of receipts, because the invite is used up. */
+  readonly onTurnedAway: () => Promise<void>;
+}
+
 /**
  * Stages with every guardian that has no receipt yet. A guardian that already has the version returns the same receipt.
  *
- * @param onTurnedAway - called before the error if a new backup can get no quorum of receipts, because the invite is used up
  * @throws TooFewGuardiansError or RefusedError with too few receipts; those received are stored
  */
 export async function stage(
   context: ClientContext,
   federation: JoinedFederation,
   stored: StoredEnrolment,
-  need: number,
-  onTurnedAway: () => Promise<void>,
+  { need, isBrief = false, onTurnedAway }: StageOptions,
 ): Promise<Staging> {
   const version = versionOf(stored);
   const saved = await verifySaved(federation, stored, version);
@@ -57,7 +63,9 @@ export async function stage(
   // A guardian that was restored after its receipt may have lost its parts, so it is asked again.
   const known = saved.filter(({ by }) => !federation.membership.isSuperseded(by));
   const guardians = federation.guardians.filter(({ index }) => known.every(({ by }) => by.index !== index));
-  const { receipts, outcomes } = await sendParts(context, federation, stored, { version, known, guardians, need });
+  const awaited = isBrief ? federation.config.size.approvalThreshold : need;
+  const delivery = { version, known, guardians, need, awaited };
+  const { receipts, outcomes } = await sendParts(context, federation, stored, delivery);
   if (receipts.length < need) {
     await saveReceipts(context, stored, receipts);
     const [usedUp, ...alike] = rejectionsWith(outcomes, 'INVITE_USED_UP');
@@ -109,13 +117,15 @@ interface Delivery {
   readonly known: readonly Receipt[];
   readonly guardians: JoinedFederation['guardians'];
   readonly need: number;
+  /** The number of receipts after which it waits only briefly. Defaults to `need`. */
+  readonly awaited?: number;
 }
 
 async function sendParts(
   context: ClientContext,
   federation: JoinedFederation,
   stored: StoredEnrolment,
-  { version, known, guardians: recipients, need }: Delivery,
+  { version, known, guardians: recipients, need, awaited = need }: Delivery,
 ): Promise<Staging> {
   if (recipients.length === 0) return { version, receipts: known, outcomes: [] };
   const { membership } = federation;
@@ -137,7 +147,7 @@ async function sendParts(
   const parcels = new Map(stored.parcels.map(({ index, parcel }) => [index, parcel]));
   const policyId = parseEnvelopeOf(stored.policy, 'policy').id;
   const arrived = new Map(known.map((receipt) => [receipt.body.signer.index, receipt]));
-  const ask = (guardians: typeof federation.guardians, proof: readonly Receipt[]) =>
+  const ask = (guardians: typeof federation.guardians, count: number, proof: readonly Receipt[]) =>
     collect(
       context,
       guardians,
@@ -158,17 +168,19 @@ async function sendParts(
       },
       {
         step: 'stage',
-        need: need - known.length,
+        need: count - known.length,
         hearsOthers: true,
         transfer: Transfer.of(context, { step: 'stage', bytes: payload.length, copies: guardians.length }),
       },
     );
-  const first = await ask(recipients, []);
+  const first = await ask(recipients, awaited, []);
   const given = [...known, ...first.ok.map(({ value }) => value)];
   // After a take-over, a guardian that never saw the backup requires others' receipts as proof of the new owner.
   const needingProof = first.outcomes.filter(needsOwnerProof).map(({ index }) => index);
   const second =
-    needingProof.length === 0 || given.length >= need ? null : await ask(guardiansOf(federation, needingProof), given);
+    needingProof.length === 0 || given.length >= need
+      ? null
+      : await ask(guardiansOf(federation, needingProof), need, given);
   releaseBytes(payload, context.store.attachments, context.transport);
   const receipts = [...given, ...(second?.ok.map(({ value }) => value) ?? [])];
   const outcomes = [
