@@ -110,7 +110,7 @@ describe('when an owner vetoes', () => {
     const raw = await RawClaimant.of(claim.device);
     const { claimId } = claim;
     for (const index of ALL) {
-      expect(await raw.carry(index, key.veto(claimId, person.backupId))).toEqual(['WRONG_SIGNER']);
+      expect(await raw.carry(index, key.veto(claimId, person.backupId))).toEqual(['OWNER_KEY_REPLACED']);
     }
     await veto(mallory.device, { claimId, backupId: mallory.backupId });
     await time.pass(HOUR + 1000);

@@ -111,7 +111,7 @@ describe('when somebody loses their phone while two guardians are down', () => {
     expect(await failureOf(deleteBackup(phone, backupId))).toBe('RefusedError OWNER_KEY_REPLACED');
     next = await claimAs(federation, identity, { device: await time.device(), approvedBy: [2, 3, 5] });
     await untilApproved(federation, next, [2, 3, 5]);
-    expect(await failureOf(veto(phone, { claimId: next.claimId, backupId }))).toBe('RefusedError WRONG_SIGNER');
+    expect(await failureOf(veto(phone, { claimId: next.claimId, backupId }))).toBe('RefusedError OWNER_KEY_REPLACED');
     expect((await checkUp(phone)).backups).toMatchObject([{ healthy: 0, isRecoverable: false }]);
     expect((await checkUp(laptop)).backups).toMatchObject([{ healthy: 3, isRecoverable: true }]);
   });

@@ -89,7 +89,7 @@ export const vetoAsPlanter = command({
     await life
       .onDevice(device, (context) => veto(context, { claimId, backupId }))
       .catch((error: unknown) => {
-        if (!(error instanceof ClientError && error.code === 'WRONG_SIGNER')) throw error;
+        if (!(error instanceof ClientError && error.code === 'OWNER_KEY_REPLACED')) throw error;
       });
     await life.settle();
   },

@@ -1,6 +1,8 @@
 import { Injectable } from '@nestjs/common';
-import { verifyVeto, type ParsedStatement, type VerifiedStatement } from '@wardkeep/protocol/internal';
+import { ownerDecision, verifyVeto, type ParsedStatement, type VerifiedStatement } from '@wardkeep/protocol/internal';
 import { Database, type Tx } from '../../../platform/database/index.js';
+import { requireAllowed } from '../../../platform/problem/index.js';
+import { backupProblem } from '../../backups/storage/backup-problems.js';
 import { BackupRepository } from '../../backups/storage/backup.repository.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { HandlesStatement, type StatementHandler } from '../../statements/statement-handler.js';
@@ -34,6 +36,9 @@ export class VetoHandler implements StatementHandler<'veto'> {
     const backup = await this.backups.findNewestCommitted(this.db, backupId);
     if (backup === null) throw claimProblem('BACKUP_NOT_FOUND', 'the veto refers to an unknown backup');
     await this.claimed.require(this.db, claim, backupId, { type: 'veto', signerKey: signer.key });
+    // An overridden key may still veto, which counts if guardians revoke the override.
+    const keys = { ownerKey: signer.key, ownerKeyInForce: backup.owner_key, overriddenAt: null };
+    requireAllowed(ownerDecision(keys, 0), backupProblem);
     const { federationId } = await this.federation.current();
     return verifyVeto(statement, { federationId, claimId, backupId, ownerKey: backup.owner_key });
   }

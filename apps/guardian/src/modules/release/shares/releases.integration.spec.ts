@@ -173,7 +173,7 @@ describeOnBothEngines('when shares are released', (databases) => {
 
     it('stops at a veto, also after a release, and then refuses the take-over', async () => {
       await node.approve(built.claim.id);
-      expect(await codeOf(() => veto('thief'))).toBe('WRONG_SIGNER');
+      expect(await codeOf(() => veto('thief'))).toBe('OWNER_KEY_REPLACED');
       await veto();
       expect(await codeOf(() => release())).toBe('CLAIM_VETOED');
       expect((await node.cases.get(built.claim.id)).status).toBe('vetoed');
@@ -252,7 +252,7 @@ describeOnBothEngines('when shares are released', (databases) => {
       node.clock.time += 1;
       await takeOver(claimKey, 'second thoughts');
       expect(await ownerKey()).toBe(textOf(keyOf('new owner')));
-      expect(await codeOf(() => veto())).toBe('WRONG_SIGNER');
+      expect(await codeOf(() => veto())).toBe('OWNER_KEY_REPLACED');
     });
 
     it('reports a takeover to the former owner key only', async () => {
