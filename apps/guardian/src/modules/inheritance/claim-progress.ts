@@ -1,5 +1,7 @@
 // The inheritance part of the response to a claim query.
+import { encodeBase64url, sha256, utf8 } from '@wardkeep/crypto/internal';
 import {
+  backupIdField,
   type ClaimQueryResponse,
   MAX_JOINS_PER_RESPONSE,
   confirmedNames,
@@ -14,6 +16,22 @@ import { inheritanceFactsOf, laterChecksOf, nameFactsOf } from './inheritance-fa
 /** Whether a session key belongs to an heir who joined the claim. */
 export const hasJoined = (facts: KnownFacts, key: string): boolean =>
   inheritanceFactsOf(facts).joins.some((join) => join.signer_key === key);
+
+const BACKUP_ID_BYTES = 16;
+
+/** Anyone with the claim's id can join, and a backup's id is a ground for matching it. So a join gets aliases, the same from every guardian. */
+export function withAliases(response: ClaimQueryResponse, claimId: string): ClaimQueryResponse {
+  const hide = <Item extends { readonly backupId: string }>(item: Item) => {
+    const alias = sha256(utf8(`wardkeep/alias/${claimId}/${item.backupId}`)).subarray(0, BACKUP_ID_BYTES);
+    return { ...item, backupId: backupIdField.parse(encodeBase64url(alias)) };
+  };
+  const { heirs, unavailable } = response;
+  return {
+    ...response,
+    ...(heirs && { heirs: { ...heirs, backups: heirs.backups.map(hide) } }),
+    ...(unavailable && { unavailable: unavailable.map(hide) }),
+  };
+}
 
 /** Each backup's progress. Hides those meant for someone else, but shows one if there is no other, to explain. */
 export function heirsProgressOf(snapshot: ClaimSnapshot, now: number): NonNullable<ClaimQueryResponse['heirs']> {

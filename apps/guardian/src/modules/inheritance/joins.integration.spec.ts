@@ -40,7 +40,7 @@ describeOnBothEngines('when further heirs join a claim', (databases) => {
       expect(await take()).toBe('CLAIM_CLOSED');
     });
 
-    it('shows operators who joined, and shows that heir the status but no backups', async () => {
+    it('shows operators who joined, and shows that heir the status but no backup or its id', async () => {
       const sealed: SealedBackup = await node.enrol('ada', undefined, { heirs: INHERITANCE_POLICY });
       const now = node.clock.now();
       const about = { config: node.config, claimId: built.claim.id, identity: CLARA, contact: '+41 31', now };
@@ -57,7 +57,12 @@ describeOnBothEngines('when further heirs join a claim', (databases) => {
       };
       const own = await ask(built.session.signing);
       expect(own).toMatchObject({ status: 'approved', backups: [{ manifest: sealed.manifest.text }] });
-      expect(await ask()).toEqual({ ...own, backups: [] });
+      const { backupId } = sealed.manifest.body.header;
+      const [joined, [item]] = [await ask(), own.heirs!.backups];
+      expect(item).toMatchObject({ backupId });
+      const aliased = [{ ...item, backupId: expect.stringMatching(/^[\w-]{22}$/) }];
+      expect(joined).toEqual({ ...own, backups: [], heirs: { ...own.heirs, backups: aliased } });
+      expect(JSON.stringify(joined)).not.toContain(backupId);
       expect(await codeOf(() => ask(heirs.signJoin(built).session))).toBe('WRONG_SIGNER');
     });
   });

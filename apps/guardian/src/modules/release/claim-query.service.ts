@@ -27,7 +27,7 @@ import { EvidenceRepository } from '../claims/evidence/evidence.repository.js';
 import { isPauseShown } from '../claims/pause/objections.js';
 import type { BackupSnapshot, ClaimSnapshot } from '../claims/status/claim-snapshot.js';
 import { ClaimStatusService } from '../claims/status/claim-status.service.js';
-import { hasJoined, heirsProgressOf } from '../inheritance/claim-progress.js';
+import { hasJoined, heirsProgressOf, withAliases } from '../inheritance/claim-progress.js';
 import { FederationService } from '../membership/federation.service.js';
 import { QuorumReadService } from '../replication/quorum-read.service.js';
 import { ClaimedItemsService } from './claimed-items.service.js';
@@ -118,7 +118,7 @@ export class ClaimQueryService {
     // A further page shows that other owners exist.
     const nextPage = cutter.findNext(mayLearnOfLosses(claim.kind, state, this.clock.now()) ? snapshot.nextFrom : null);
     const [voidedBy, forgottenAt] = [shownVoidingCause(snapshot, this.clock.now()), findForgottenAt(membership)];
-    return {
+    const response: ClaimQueryResponse = {
       status: hasExpired ? 'expired' : reached,
       openedAt: claim.opened_at,
       expiresAt: this.visibleExpiry(snapshot),
@@ -142,6 +142,7 @@ export class ClaimQueryService {
       ...(heirs && { heirs }),
       ...(nextPage && { nextPage }),
     };
+    return isJoined ? withAliases(response, claim.claim_id) : response;
   }
 
   private async getSnapshot(claimId: string, from: number): Promise<ClaimSnapshot> {
