@@ -68,6 +68,16 @@ describe('when an heir has lost the device that opened the claim', () => {
     expect((await caseOn(federation, 2, second)).heirs).toMatchObject({ continues: first });
   });
 
+  it('shows the status to an heir who has joined, and sends him to the claimant for the rest', async () => {
+    const joining = ['claim', 'join', federation.plainInvite(), second, '--identity-file', file('lars')];
+    const { words } = await mustSucceed(...joining, ...state('tablet'));
+    expect(await mustSucceed('claim', 'status', ...state('tablet'))).toMatchObject({ claimId: second, words });
+    const { stdout } = await wardkeepText(['claim', 'status', ...state('tablet')]);
+    expect(stdout).toContain('The claim that you joined is open, with 0 of 2 approvals.');
+    const { stderr } = await wardkeepText(['claim', 'recover', '--out', file('out'), ...state('tablet')]);
+    expect(stderr).toContain('only that heir can do this');
+  });
+
   it('accepts an unlock vote and an override, but no --since before the date of death', async () => {
     const met = ['--identity-file', file('lars'), '--method', 'in-person', '--document', 'passport'];
     const death = [

@@ -103,8 +103,10 @@ function claimLines(items: readonly OwnerClaimView[], willIds: readonly string[]
   const { words, claimId, kind, openedAt, approvals, awaitedGuardians } = leading;
   const [other] = isOwn ? [] : items.flatMap(({ otherItem }) => otherItem ?? []);
   const command = `wardkeep veto "${words.join(' ')}"`;
+  // Approvals can be revoked after a release, and their number would then misstate how it came about.
+  const count = isOver(leading.status) || leading.status === 'released' ? '' : `, ${String(approvals)} approvals`;
   const lines = [
-    `CLAIM ${claimId}: ${leading.status}, opened ${formatTime(openedAt)}, ${String(approvals)} approvals`,
+    `CLAIM ${claimId}: ${leading.status}, opened ${formatTime(openedAt)}${count}`,
     ...(kind === 'inheritance' ? ['  someone has reported your death and claims as your heir'] : []),
     ...items.flatMap(({ backupId, status, isForOtherItem, ...dates }) => [
       `  on backup ${backupId}${status === leading.status ? '' : `: ${status}`}`,

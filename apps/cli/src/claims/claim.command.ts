@@ -6,7 +6,8 @@ import { CliError } from '../command/cli-error.js';
 import { defineCommand, failingWith, type Session } from '../command/define-command.js';
 import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';
 import { defineRecord } from '../inheritance/estate-record.command.js';
-import { defineJoin } from '../inheritance/join-claim.command.js';
+import { joinStatusLines } from '../inheritance/claim.view.js';
+import { defineJoin, findJoinStatus } from '../inheritance/join-claim.command.js';
 import { runRecover } from '../release/recover.js';
 import { findWaitError, statusAndSend, waitForRelease } from '../release/wait-for-release.js';
 import { claimStatusLines } from './claim.view.js';
@@ -46,6 +47,9 @@ export function addClaimCommands(group: Command, session: Session): void {
         await withDevice(call, state, async (context) =>
           restoreDeletedWill(context, { claimId: claim ?? (await chooseSpelling(context)), backupId }),
         );
+      const joined = wait ? null : await withDevice(call, state, (context) => findJoinStatus(context, claim));
+      if (joined !== null)
+        return { json: { ...joined }, text: words ? [joined.words.join(' ')] : joinStatusLines(joined) };
       const report = await withDevice(call, state, (context) =>
         wait ? waitForRelease(context, claim) : statusAndSend(context, claim),
       );

@@ -52,6 +52,12 @@ describe('when a claim is shown', () => {
     expect(linesWith({ approvals: approvals as never, approvalsNeeded: 2 })).toContain(text);
   });
 
+  it('announces no end of a wait once the backup opens', () => {
+    expect(linesWith({ delayEndsAt: 1, outlook: 'ready', backups: [version(1, 1, true)] })).not.toContain(
+      'waiting time',
+    );
+  });
+
   it.each(['vetoed', 'rejected', 'withdrawn', 'expired'] as const)(
     'mentions no wait or pause once it is %s',
     (status) => {
@@ -180,6 +186,7 @@ describe('when heirs claim', () => {
       culprits: [],
       guardians: [],
       backups: [],
+      joins: [],
       evidence: { documents: [], admittedBy: [] },
       heirs,
     };
@@ -191,8 +198,23 @@ describe('when heirs claim', () => {
     const few = { ...about, missing: 'JOINS_TOO_FEW', at: null, joined: 1, together: 2 };
     const lines = linesFor(waiting, few);
     expect(lines).toMatch(/the waiting time is not over; until 5 Jan 2031/);
-    expect(lines).toContain('must join the claim (1 of 2).');
+    expect(lines).toContain('confirmed by the guardians (1 of 2).');
     expect(lines).toMatch(/wardkeep claim join TARGET c$/);
+  });
+
+  it.each([
+    [{ missing: 'NOT_MATCHED' }, /Next: ask the guardians to confirm/],
+    [{ missing: 'EVIDENCE_MISSING' }, /Next: show the guardians/],
+    [{ missing: 'DEATH_UNCHECKED' }, /Next: show the guardians/],
+    [{ missing: 'JOINS_TOO_FEW', joined: 1, together: 2 }, /Next: each heir who has joined meets/],
+  ])('advises no wait while guardians must act: %j', (fields, advice) => {
+    const heirs = [{ ...about, at: null, ...fields }] as never;
+    expect(linesWith({ heirs, joins: [{ words: [], joinedAt: 1 }] })).toMatch(advice);
+  });
+
+  it("advises waiting if only a sibling's backup is unmatched", () => {
+    const waiting = { ...about, missing: 'DELAY_NOT_OVER', at: 5 };
+    expect(linesFor(waiting, { ...about, missing: 'NOT_MATCHED', at: null })).toMatch(/Next: wait/);
   });
 
   it.each([

@@ -10,7 +10,7 @@ import { doubtLine, earlierLine } from '../backups/name-lock.view.js';
 import { UNMATCHED_STEP } from '../command/name-lock-advice.js';
 import { pendingActLines } from '../backups/pending-acts.view.js';
 import { NO_BACKUP_ADVICE, versionLine } from '../command/advice.js';
-import { heirsLines } from '../inheritance/claim.view.js';
+import { findHeirsStep, heirsLines } from '../inheritance/claim.view.js';
 import { openable, restoreLines, unavailableLines } from '../release/restore-lines.js';
 import { formatTime } from '../terminal/time.js';
 import { approvalsText } from './approvals.view.js';
@@ -75,12 +75,12 @@ export function claimStatusLines(report: ClaimStatusReport): string[] {
 const needMoreApprovals = (backups: readonly ClaimedBackupStatus[]): boolean =>
   backups.length > 0 && backups.every(({ status, releasableAt }) => status === 'waiting' && releasableAt === null);
 
-function waitLines({ hasPause, delayEndsAt, backups, awaitedGuardians }: ClaimStatusReport): string[] {
+function waitLines({ hasPause, delayEndsAt, backups, awaitedGuardians, outlook }: ClaimStatusReport): string[] {
   const paused = hasPause === true ? ['Someone has objected, so the claim is paused for an extra week.'] : [];
   if (awaitedGuardians !== undefined) return [...paused, awaitedLine(awaitedGuardians)];
   if (needMoreApprovals(backups)) return paused;
   const ends = backups.filter(({ status }) => status === 'waiting').map(({ releasableAt }) => releasableAt);
-  const endsAt = earliest(...ends) ?? delayEndsAt;
+  const endsAt = earliest(...ends) ?? (outlook === 'ready' ? null : delayEndsAt);
   return endsAt === null ? paused : [...paused, `The waiting time ends ${formatTime(endsAt)}.`];
 }
 
@@ -183,8 +183,8 @@ function nextStep(report: ClaimStatusReport): string {
     return 'UNKNOWN what opens now, because too few guardians could say. Next: try again; if that lasts, call them.';
   if (isClosedStatus(report.status))
     return 'This claim is closed. If you still need it, open a new one and talk to the guardians.';
-  if (report.heirs?.some(({ missing }) => missing === 'JOINS_TOO_FEW') === true)
-    return `Next: each other heir joins from their own device: wardkeep claim join TARGET ${report.claimId}`;
+  const forHeirs = findHeirsStep(report);
+  if (forHeirs !== null) return forHeirs;
   if (report.status === 'open') return 'Next: meet the remaining guardians, and read them the six words.';
   if (report.status === 'approved' && report.heirs?.length === 0 && report.unavailable === undefined)
     return report.unconfirmedNames === undefined

@@ -1,5 +1,7 @@
-import type { HeirsBackupStatus } from '@wardkeep/client/internal';
-import { describeHeirsDispute } from '../claims/dispute.view.js';
+import type { ClaimSummary, HeirsBackupStatus, JoinStatusReport } from '@wardkeep/client/internal';
+import { isClosedStatus } from '@wardkeep/protocol/internal';
+import { approvalsText } from '../claims/approvals.view.js';
+import { describeHeirsDispute, shownStatus } from '../claims/dispute.view.js';
 import { formatTime } from '../terminal/time.js';
 
 /** Unmet release conditions by error code. */
@@ -9,7 +11,7 @@ const MISSING: Readonly<Record<string, string>> = Object.freeze({
     "too few guardians have seen all documents: proof of death, the heirs' identity, and any that the owner required",
   DEATH_UNCHECKED: 'no guardian has checked an official register or seen the original death certificate',
   EXECUTOR_NOT_NAMED: 'the owner has not named you; a court may appoint a substitute',
-  JOINS_TOO_FEW: 'more of the heirs must join the claim',
+  JOINS_TOO_FEW: 'too few heirs have joined the claim and been confirmed by the guardians',
   DELAY_NOT_OVER: 'the waiting time is not over',
   OWNER_NOT_SILENT: 'the owner was active too recently',
   HELD: 'a guardian has requested more time',
@@ -60,6 +62,40 @@ export function heirsLines(heirs: readonly HeirsBackupStatus[], isDateUnknown = 
         : `Backup ${backupId} was already released under another claim, ${formatTime(at)}. To see to whom: wardkeep claim record`,
     ),
     ...[...reasons].map((reason) => `At least one backup is not listed, because ${reason}.`),
+  ];
+}
+
+const NEEDS_GUARDIANS: readonly (string | null)[] = ['EVIDENCE_MISSING', 'DEATH_UNCHECKED'];
+
+/** What heirs must do before a wait can help them; null if nothing. */
+export function findHeirsStep({ claimId, heirs, joins }: Pick<ClaimSummary, 'claimId' | 'heirs' | 'joins'>) {
+  const items = heirs?.filter(({ isDeclined }) => isDeclined !== true) ?? [];
+  const joint = items.filter(({ missing }) => missing === 'JOINS_TOO_FEW');
+  if (joint.some(({ together }) => (together ?? 0) > joins.length + 1))
+    return `Next: each other heir joins from their own device: wardkeep claim join TARGET ${claimId}`;
+  if (joint.length > 0) return 'Next: each heir who has joined meets the guardians, who then confirm the heirs again.';
+  if (items.some(({ missing }) => NEEDS_GUARDIANS.includes(missing)))
+    return 'Next: show the guardians what is missing. The waiting time starts only then.';
+  // One that guardians have left unmatched beside the claimant's may be a sibling's.
+  return items.some(({ missing }) => missing === 'NOT_MATCHED') && !items.some(isClaimants)
+    ? 'Next: ask the guardians to confirm the backup and its heirs. The waiting time starts only then.'
+    : null;
+}
+
+/** The status of a claim for an heir who has joined it. */
+export function joinStatusLines(report: JoinStatusReport): string[] {
+  const { words, status, approvals, approvalsNeeded, heirs, awaitedGuardians } = report;
+  const lines = [
+    `Your six words: ${words.join(' ')}`,
+    `The claim that you joined is ${shownStatus(report)}, with ${approvalsText(approvals.length, approvalsNeeded)}.`,
+  ];
+  if (isClosedStatus(status)) return lines;
+  const step = status === 'open' ? 'Next: meet the guardians, and read them your six words.' : findHeirsStep(report);
+  return [
+    ...lines,
+    ...heirsLines(heirs ?? [], awaitedGuardians !== undefined),
+    'The secret goes to the device that opened the claim.',
+    ...(step === null ? [] : [step]),
   ];
 }
 

@@ -1,10 +1,17 @@
-import { join, joinClaim } from '@wardkeep/client/internal';
+import { join, joinClaim, joinStatus, readState, type ClientContext } from '@wardkeep/client/internal';
 import type { Command } from 'commander';
 import * as z from 'zod';
 import { inviteFor, TARGET_OPTIONS, TARGET_ARGUMENT } from '../claims/claim-target.js';
 import { defineCommand, type Session } from '../command/define-command.js';
 import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';
 import { IDENTITY_HELP, readIdentity } from '../input/identity.js';
+
+/** The status of a claim that this device has joined; null if it has opened such a claim itself, or has neither. */
+export async function findJoinStatus(context: ClientContext, claimId: string | undefined) {
+  const { claims, joins } = await readState(context);
+  const isWanted = (each: { readonly claimId: string }): boolean => each.claimId === (claimId ?? each.claimId);
+  return claims.some(isWanted) || !joins.some(isWanted) ? null : joinStatus(context, claimId);
+}
 
 export function defineJoin(group: Command, session: Session): void {
   defineCommand(group, session, {

@@ -38,7 +38,7 @@ import { combineEstate } from './combine-estate.js';
  * ```
  * @param claimId - defaults to the inheritance claim that this device opened last, or else joined last
  * @throws InputError NOT_CLAIMED
- * @throws RefusedError NOT_APPROVED before q approvals, CLAIM_CLOSED once the claim's details are erased;
+ * @throws RefusedError NOT_APPROVED before q approvals, CLAIM_CLOSED if it ended without them or its details are erased;
  *   TooFewGuardiansError if fewer than t guardians respond
  */
 export async function estateRecord(context: ClientContext, claimId?: string): Promise<EstateRecord> {

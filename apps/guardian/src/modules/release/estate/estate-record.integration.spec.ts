@@ -86,6 +86,12 @@ describeOnBothEngines('when heirs and operators ask for the record of an estate'
       expect(await codeOf(() => recordOf(recovery))).toBe('CLAIM_NOT_JOINED');
     });
 
+    it('asks for no approvals of a claim that has ended', async () => {
+      const withdrawal = node.signAsClaimant(clara, 'withdraw', { claimId: clara.claim.id });
+      await node.statements.accept({ text: withdrawal }, 'client');
+      expect(await codeOf(() => recordOf(clara))).toBe('CLAIM_CLOSED');
+    });
+
     it('tells a second heir who has her item, and nothing of the item that is only his', async () => {
       const at = await releaseToBruno();
       await heirs.certify(clara, seed);

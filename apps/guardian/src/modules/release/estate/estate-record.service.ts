@@ -7,6 +7,7 @@ import {
   type EstateRecord,
   type EstateRelease,
   hasRecordGap,
+  isClosedStatus,
   type KemOffer,
   MAX_ESTATE_ENTRIES,
   mayFollowReleases,
@@ -100,6 +101,11 @@ export class EstateRecordService {
     if (claim.erased_at !== null)
       throw claimProblem('CLAIM_CLOSED', 'the details of this claim are erased', { claimStatus: claim.status });
     if (state.approvedAt === null) {
+      // No further approval can help.
+      if (state.isRejected === true || isClosedStatus(state.status))
+        throw claimProblem('CLAIM_CLOSED', 'this claim has ended without standing approvals, so it has no record', {
+          claimStatus: state.isRejected === true ? 'rejected' : state.status,
+        });
       const counts = { approvals: tally.approvals.size, approvalsNeeded: ballot.config.size.approvalThreshold };
       throw claimProblem('NOT_APPROVED', 'a claim has a record of the estate only while a quorum approves it', counts);
     }
