@@ -194,6 +194,23 @@ async function readyHeir(identity: ReturnType<typeof newIdentity>, heir: ReturnT
   return device;
 }
 
+it('confirms an heir who joins after the first match', async () => {
+  const [phone, request, first, second] = [newDevice(), firstRequest('sentence'), newIdentity(), newIdentity()];
+  await client.join(phone, trial.invite);
+  const { named, told } = await client.nameExecutors(phone, [{ identity: first }, { identity: second }]);
+  const policy = { ...DEFAULT_INHERITANCE, executors: named, together: 2 };
+  const plan = { ...EMPTY_PLAN, executors: told };
+  await client.protectWallet(phone, { ...request, plan, inheritance: { phrase: null, policy } });
+  const [device, joining] = [await readyHeir(request.identity, first), newDevice()];
+  const { claimId, heirs } = await client.claimStatus(device);
+  expect(heirs).toMatchObject([{ missing: 'JOINS_TOO_FEW' }]);
+  await client.join(joining, trial.invite);
+  await client.joinClaim(joining, { claim: claimId, identity: second });
+  await trial.match({ claimId });
+  expect((await client.joinStatus(joining)).heirs).toMatchObject([{ missing: 'DELAY_NOT_OVER' }]);
+  await client.withdrawClaim(device);
+});
+
 it('reaches a death notice, and lets an heir inherit', async () => {
   const { phone, identity, heir } = await newOwnerWithHeir('name');
   await trial.skip(DAY);

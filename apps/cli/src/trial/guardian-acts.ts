@@ -97,9 +97,12 @@ export async function approve(
   });
 }
 
+const countPersons = (backups: readonly { readonly persons: readonly unknown[] }[]): number =>
+  backups.flatMap(({ persons }) => persons).length;
+
 /** Confirms that the claimants are the people whom the deceased has named. If she named nobody, the claimant will do. */
 export async function matchHeirs(node: DevNode, { claimId, heirs, backups }: CaseView): Promise<void> {
-  if (heirs === null || heirs.matches.some(({ name, counts }) => counts && name === node.plan.name)) return;
+  if (heirs === null) return;
   const matched = backups.flatMap(({ backupId, heirs: terms }) => {
     if (terms === null || terms.namesNobody === true) return [];
     const named = terms.named.length > 0 ? terms.named : [{ sameAs: claimId, digest: null }];
@@ -108,9 +111,12 @@ export async function matchHeirs(node: DevNode, { claimId, heirs, backups }: Cas
     );
     return persons.length === 0 ? [] : [[backupId, { backupId, persons }] as const];
   });
-  if (matched.length === 0) return;
+  const wanted = [...new Map(matched).values()];
+  const own = heirs.matches.find(({ name, counts }) => counts && name === node.plan.name);
+  // An heir may have joined since.
+  if (countPersons(wanted) <= countPersons(own?.backups ?? [])) return;
   const seen = (['death', 'identity'] as const).map((kind) => ({ kind, digest: null }));
-  await node.console.send('match', { params: { claimId }, body: { seen, backups: [...new Map(matched).values()] } });
+  await node.console.send('match', { params: { claimId }, body: { seen, backups: wanted } });
 }
 
 /** @returns when the last running wait ends; null if no claim is waiting */
