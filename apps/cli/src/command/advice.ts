@@ -128,8 +128,7 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   CLOCK_SKEW: CLOCK_ADVICE,
   CLAIM_NOT_FOUND:
     'A new claim can take a minute to reach every guardian. An older one was removed, or forgotten in a restore: its claimant needs a new one (wardkeep claim open).',
-  NOT_CLAIMED:
-    "If you joined another heir's claim, only that heir can do this. Otherwise open one: wardkeep claim open INVITE",
+  NOT_CLAIMED: "If you joined an heir's claim, only that heir can do this. Otherwise: wardkeep claim open INVITE",
   INVITE_EXPIRED: 'Ask a guardian for a new invite. This one can still open a claim: wardkeep claim open',
   INVITE_USED_UP: 'Ask a guardian for a new slip or invite. This one can still open a claim: wardkeep claim open',
   INVITE_HELD: 'If that enrolment is yours, finish it on its device. Otherwise wait, or ask for a new invite.',
