@@ -10,7 +10,7 @@ import {
   isDeclined,
   withoutUnmatched,
 } from '@wardkeep/protocol/internal';
-import type { KnownFacts, ClaimSnapshot } from '../claims/status/claim-snapshot.js';
+import type { BackupSnapshot, KnownFacts, ClaimSnapshot } from '../claims/status/claim-snapshot.js';
 import { inheritanceFactsOf, laterChecksOf, nameFactsOf } from './inheritance-facts.js';
 
 /** Whether a session key belongs to an heir who joined the claim. */
@@ -19,9 +19,18 @@ export const hasJoined = (facts: KnownFacts, key: string): boolean =>
 
 const BACKUP_ID_BYTES = 16;
 
-/** Anyone with the claim's id can join, and a backup's id is a ground for matching it. So a join gets aliases, the same from every guardian. */
-export function withAliases(response: ClaimQueryResponse, claimId: string): ClaimQueryResponse {
+/**
+ * Anyone with the claim's id can join, and a backup's id is a ground for matching it. So a join gets aliases, the same from every guardian.
+ *
+ * @param own - the items of which guardians have confirmed him as an heir. They keep the ids that they have in his record
+ */
+export function withAliases(
+  response: ClaimQueryResponse,
+  claimId: string,
+  own: readonly BackupSnapshot[],
+): ClaimQueryResponse {
   const hide = <Item extends { readonly backupId: string }>(item: Item) => {
+    if (own.some(({ backupId }) => backupId === item.backupId)) return item;
     const alias = sha256(utf8(`wardkeep/alias/${claimId}/${item.backupId}`)).subarray(0, BACKUP_ID_BYTES);
     return { ...item, backupId: backupIdField.parse(encodeBase64url(alias)) };
   };

@@ -31,7 +31,7 @@ import { hasJoined, heirsProgressOf, withAliases } from '../inheritance/claim-pr
 import { FederationService } from '../membership/federation.service.js';
 import { QuorumReadService } from '../replication/quorum-read.service.js';
 import { ClaimedItemsService } from './claimed-items.service.js';
-import { EstateReleasesService } from './estate/estate-releases.service.js';
+import { EstateReleasesService, versionsOfHeir } from './estate/estate-releases.service.js';
 import { PageCutter } from './page-cutter.js';
 import { isInterrupted, shownDispute, shownItems, shownVoidingCause } from './shown-items.js';
 import { UnavailableBackupsService } from './unavailable-backups.service.js';
@@ -142,7 +142,7 @@ export class ClaimQueryService {
       ...(heirs && { heirs }),
       ...(nextPage && { nextPage }),
     };
-    return isJoined ? withAliases(response, claim.claim_id) : response;
+    return isJoined ? withAliases(response, claim.claim_id, versionsOfHeir(snapshot, signerKey)) : response;
   }
 
   private async getSnapshot(claimId: string, from: number): Promise<ClaimSnapshot> {
