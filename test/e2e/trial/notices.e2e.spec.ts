@@ -201,10 +201,12 @@ it('confirms an heir who joins after the first match', async () => {
   const policy = { ...DEFAULT_INHERITANCE, executors: named, together: 2 };
   const plan = { ...EMPTY_PLAN, executors: told };
   await client.protectWallet(phone, { ...request, plan, inheritance: { phrase: null, policy } });
-  const [device, joining] = [await readyHeir(request.identity, first), newDevice()];
-  const { claimId, heirs } = await client.claimStatus(device);
-  expect(heirs).toMatchObject([{ missing: 'JOINS_TOO_FEW' }]);
-  await client.join(joining, trial.invite);
+  const [device, joining] = [newDevice(), newDevice()];
+  for (const each of [device, joining]) await client.join(each, trial.invite);
+  const { claimId } = await client.openClaim(device, { identity: request.identity, heir: { identity: first } });
+  await trial.approve({ claimId });
+  await trial.match({ claimId });
+  expect((await client.claimStatus(device)).heirs).toMatchObject([{ missing: 'JOINS_TOO_FEW' }]);
   await client.joinClaim(joining, { claim: claimId, identity: second });
   await trial.match({ claimId });
   expect((await client.joinStatus(joining)).heirs).toMatchObject([{ missing: 'DELAY_NOT_OVER' }]);
