@@ -84,6 +84,8 @@ export interface Sample {
   /** Null for simulated time. */
   readonly ms: number | null;
   readonly peakMib: number;
+  /** The device's CPU time, where the interface can tell it from that of loading. */
+  readonly cpuMs?: number;
 }
 
 /** An interface's devices in one scene. */

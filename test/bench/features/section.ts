@@ -1,4 +1,5 @@
 import { untilReplicated } from '../../e2e/support/claims/index.js';
+import { cpuTimeOf } from '../frame/cpu-time.js';
 import { type Figure, type Goal, type Row, rowOf } from '../frame/row.js';
 import type { BenchOptions, MeasurePart, Section } from '../frame/section.js';
 import { admin } from './admin.js';
@@ -20,7 +21,7 @@ const GROWTH: Goal = { atMost: 12 };
 const HANGING_MS: Goal = { atMost: 3000 };
 
 type Pass = keyof typeof PASSES;
-type Measured = Sample & { readonly kilobytes: number };
+type Measured = Sample & { readonly kilobytes: number; readonly nodeCpuMs: number | null };
 
 /** What `--only` accepts. */
 export const FEATURE_WORDS = {
@@ -94,12 +95,15 @@ async function measure(scene: Scene, session: Session, name: FeatureName, isHang
   if (isRepeated) await (await session.ready(name, job))();
   const run = await session.ready(name, job);
   await meter.untilQuiet();
-  const before = meter.bytes;
+  const pids = federation.nodes.map(({ pid }) => pid);
+  const [before, cpuBefore] = [meter.bytes, cpuTimeOf(pids)];
   if (isHanging) federation.at(4).pause();
   try {
     const sample = await run();
     await meter.untilQuiet();
-    return { ...sample, kilobytes: (meter.bytes - before) / 1000 };
+    const kilobytes = (meter.bytes - before) / 1000;
+    const hasCpu = sample.cpuMs !== undefined && kilobytes > 0;
+    return { ...sample, kilobytes, nodeCpuMs: hasCpu ? (cpuTimeOf(pids) - cpuBefore) / pids.length : null };
   } finally {
     if (isHanging) federation.at(4).resume();
   }
@@ -128,10 +132,12 @@ function judge(feature: Feature, through: string, pass: Pass, measured: Measured
       growth: GROWTH,
       goal: mostKilobytes === undefined ? null : { atMost: mostKilobytes },
     },
+    { unit: 'ms of CPU', key: 'cpuMs', growth: GROWTH, goal: null },
+    { unit: 'ms of a node’s CPU', key: 'nodeCpuMs', growth: GROWTH, goal: null },
     { unit: 'MiB', key: 'peakMib', growth: null, goal: null },
   ] as const;
   return units.flatMap(({ unit, key, growth, goal }) => {
-    const [value, base] = [measured[key], usual[key]];
+    const [value = null, base = null] = [measured[key], usual[key]];
     if (value === null || base === null || base === 0) return [];
     const first = figureOf(unit, unit, base);
     if (pass === 'usual') return cell(unit, rowOf(first, null, goal));
