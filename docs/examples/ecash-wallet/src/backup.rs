@@ -176,7 +176,7 @@ impl Backup {
                 let ours = wallets.iter().find(|wallet| wallet.is_same_app);
                 let ours = ours.context("another app made this backup: restore it there")?;
                 if let Some(error) = &ours.take_over_error {
-                    println!("The lost device can still change the backup: {error:?}");
+                    println!("The lost device may still control the backup: {error:?}");
                 }
                 self.save(&ours.mnemonic, &ours.invites, storage).await?;
                 Ok(true)
