@@ -13,12 +13,7 @@ export async function measureSlowRenewal(federation: Federation) {
     [3, 1],
     [2, federation.size.n],
   ] as const) {
-    const owner = new Collector(federation, line, count);
-    await owner.addUpTo(count, 'wallet');
-    await owner.openClaim();
-    await owner.approve();
-    await owner.wait(8);
-    const { claimant, wallets } = owner;
+    const { claimant, wallets } = await readyOwner(federation, line, count);
     const noticesOf = async (check = client.checkWallets) => [
       ...new Set((await check(claimant, wallets)).map(({ type }) => type)),
     ];
@@ -33,8 +28,28 @@ export async function measureSlowRenewal(federation: Federation) {
     const afterwards = await noticesOf(client.checkWalletsFully);
     line.delays = {};
     const missing = count - (step.status === 'restored' ? step.wallets.length : 0);
-    const versions = new Set((await client.readState(claimant)).backups.map(({ backupVersion }) => backupVersion));
-    results.push({ ms, missing, meanwhile, afterwards, versions: [...versions] });
+    results.push({ ms, missing, meanwhile, afterwards, versions: await versionsOn(claimant) });
   }
-  return results;
+  return { hanging: results, lateVersions: await restoreWithLateParts(federation, line) };
 }
+
+/** A guardian who has responded is worth waiting for, as when a large backup is uploaded to him last. */
+async function restoreWithLateParts(federation: Federation, line: Line): Promise<number[]> {
+  const owner = await readyOwner(federation, line, 1);
+  const onProgress = ({ step }: { step: string }): void => void (line.delays = step === 'stage' ? { 1: 10_000 } : {});
+  await client.restoreWallet({ ...owner.claimant, onProgress }, { app: APP, memorable: MEMORABLE });
+  return versionsOn(owner.claimant);
+}
+
+async function readyOwner(federation: Federation, line: Line, count: number): Promise<Collector> {
+  const owner = new Collector(federation, line, count);
+  await owner.addUpTo(count, 'wallet');
+  await owner.openClaim();
+  await owner.approve();
+  await owner.wait(8);
+  return owner;
+}
+
+const versionsOn = async (device: client.ClientContext): Promise<number[]> => [
+  ...new Set((await client.readState(device)).backups.map(({ backupVersion }) => backupVersion)),
+];

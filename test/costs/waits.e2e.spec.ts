@@ -57,20 +57,24 @@ describe('when the renewal after a recovery needs a guardian who hangs', () => {
   }, TIMEOUT_MS);
 
   it('returns all her wallets within three seconds', () => {
-    expect(found.map(({ missing, ms }) => [missing, ms <= 3000])).toEqual([
+    expect(found.hanging.map(({ missing, ms }) => [missing, ms <= 3000])).toEqual([
       [0, true],
       [0, true],
     ]);
   });
 
   it('calls the renewal pending, and the backup not outdated', () => {
-    for (const { meanwhile } of found) {
+    for (const { meanwhile } of found.hanging) {
       expect(meanwhile).toContain('pending');
       expect(meanwhile).not.toContain('outdated');
     }
   });
 
   it('finishes it unasked once he responds, even late', () => {
-    for (const each of found) expect(each).toMatchObject({ afterwards: [], versions: [2] });
+    for (const each of found.hanging) expect(each).toMatchObject({ afterwards: [], versions: [2] });
+  });
+
+  it('waits for a guardian who is late only with his receipt', () => {
+    expect(found.lateVersions).toEqual([2]);
   });
 });

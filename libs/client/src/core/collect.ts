@@ -146,6 +146,7 @@ class FanOut<T> {
     const begun = this.#context.clock.now();
     for (let tried = 0, failed = 0; ; tried++) {
       const outcome = await this.#askFollowingAddress(guardian);
+      if (outcome.kind !== 'unreachable' || outcome.error.problemCode !== undefined) this.#wait.hear(guardian);
       if (outcome.kind !== 'unreachable' || this.#signal.aborted) return outcome;
       const { problemCode } = outcome.error;
       if (!this.#mayRetry(outcome.error, failed, this.#context.clock.now() - begun)) return outcome;

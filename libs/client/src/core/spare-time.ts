@@ -24,6 +24,8 @@ const nameOf = ({ urls }: GuardianApi): string => urls.join(' ');
 interface SpareTime {
   spentMs: number;
   readonly slow: Set<string>;
+  /** Those who have responded in any round. */
+  readonly heard: Set<string>;
 }
 
 /** Charges one round's waits to its operation. */
@@ -43,6 +45,10 @@ export class RoundWait {
   /** The order in which to ask, if only some are needed. */
   slowLast(guardians: readonly GuardianApi[]): GuardianApi[] {
     return guardians.toSorted((a, b) => Number(this.#isSlow(a)) - Number(this.#isSlow(b)));
+  }
+
+  hear(guardian: GuardianApi): void {
+    this.#spare.heard.add(nameOf(guardian));
   }
 
   /** Ends the wait so far, and begins one for these guardians, whom others could replace. */
@@ -73,11 +79,16 @@ const SPARE_TIME = Symbol('spare time');
 type OperationContext = ClientContext & { readonly [SPARE_TIME]?: SpareTime | undefined };
 
 /** A round outside any operation has the whole allowance. */
-const spareTimeOf = (context: OperationContext): SpareTime => context[SPARE_TIME] ?? { spentMs: 0, slow: new Set() };
+const spareTimeOf = (context: OperationContext): SpareTime =>
+  context[SPARE_TIME] ?? { spentMs: 0, slow: new Set(), heard: new Set() };
 
-/** The guardians who have not been slow in this operation. */
-export const promptAmong = (context: ClientContext, guardians: readonly GuardianApi[]): GuardianApi[] =>
-  guardians.filter((each) => !spareTimeOf(context).slow.has(nameOf(each)));
+/** Whether a guardian has responded at all in this operation. */
+export const wasHeard = (context: ClientContext, guardian: GuardianApi): boolean =>
+  spareTimeOf(context).heard.has(nameOf(guardian));
+
+/** Whether this operation has waited for a guardian, and never heard from him. */
+export const seemsToHang = (context: ClientContext, guardian: GuardianApi): boolean =>
+  spareTimeOf(context).slow.has(nameOf(guardian)) && !wasHeard(context, guardian);
 
 /** A context whose calls share one allowance. An operation that is part of another, by default its context's, shares that one's. */
 export const asOneOperation = <Context extends ClientContext>(

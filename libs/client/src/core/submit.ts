@@ -8,7 +8,7 @@ import { RefusedError } from './guardian-errors.js';
 import { asPending, isProvenNotDone } from './not-done.js';
 import { hasEpochMismatch } from './outcome.js';
 import { type GuardianOutcome, quorumError, summarizeOutcomes } from './rejections.js';
-import { promptAmong } from './spare-time.js';
+import { seemsToHang } from './spare-time.js';
 
 type SubmittedEntry = SubmitStatementsRequest['statements'][number];
 type SubmittedStatement = Exclude<SubmittedEntry, string> | { readonly text: string; readonly parcels?: undefined };
@@ -16,7 +16,7 @@ type SubmittedStatement = Exclude<SubmittedEntry, string> | { readonly text: str
 interface SubmitOptions {
   /** Number of guardians that must accept. A function, because the config may change during the call. */
   readonly need: (size: FederationSize) => number;
-  /** Number of guardians that the next step needs to have it. They get a second longer, unless it takes one who has been slow. */
+  /** Number of guardians that the next step needs to have it. They get a second longer, unless it takes one who seems to hang. */
   readonly wanted?: ((size: FederationSize) => number) | undefined;
   /** Called before the error is thrown, if the guardians' refusals prove that the statement takes no effect. */
   readonly onNotDone?: (() => void) | undefined;
@@ -51,7 +51,7 @@ export async function submitStatements(
     const need = options.need(config.size);
     const wanted = options.wanted?.(config.size);
     const longer = wanted !== undefined &&
-      wanted <= promptAmong(context, guardians).length && {
+      wanted <= guardians.filter((each) => !seemsToHang(context, each)).length && {
         isEnough: ({ length }: readonly unknown[]) => length >= wanted,
         graceMs: GRACE_MS,
       };

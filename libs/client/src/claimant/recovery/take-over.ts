@@ -12,6 +12,7 @@ import {
   publicKeyText,
 } from '@wardkeep/protocol/internal';
 import { federationTime } from '../../core/clock-correction.js';
+import { wasHeard } from '../../core/spare-time.js';
 import { submitStatements } from '../../core/submit.js';
 import {
   changeState,
@@ -181,8 +182,11 @@ async function renewRecovered(
     label,
     minReceipts,
   };
-  // Her secrets and her further backups must not wait for a slow guardian. If she tries again, it is for the renewal.
-  return commitRenewal(context, { ...request, isBrief: pending === undefined }, 'stored');
+  // Her secrets and further backups must not wait for a guardian who has been silent throughout. She opens one again only to renew it.
+  const { guardians, config } = claim.federation;
+  const isFirst = claim.stored.takeOvers.every((each) => each.backupId !== backupId);
+  const isBrief = isFirst && guardians.filter((each) => wasHeard(context, each)).length < config.size.minReceipts;
+  return commitRenewal(context, { ...request, isBrief }, 'stored');
 }
 
 /**
