@@ -38,6 +38,17 @@ export const RESTORE_LIVES: Readonly<Record<string, Script>> = {
     wait(45),
     on('Ada', the.claimAsOwner, QUORUM),
   ),
+  'recovered-before-repair': script(
+    '3-of-4',
+    enrol('Ada'),
+    on('G4', the.saveShareFile),
+    on('Ada', the.renew, terms()),
+    on('G4', the.restore),
+    on('Ada', the.loseDevice),
+    on('Ada', the.claimAsOwner, QUORUM),
+    wait(2),
+    on('Ada', the.recover, { isDefault: true, isAll: true }),
+  ),
   'item-erased-then-two-restores': script(
     '2-of-3',
     on('Ada', the.enrol, { terms: terms({ silenceDays: 180 }), withWill: true, form: 'will' } as const),

@@ -33,6 +33,7 @@ import {
 } from '../people.js';
 import { chooseHers } from './choose.js';
 import { command, NO_ARGS } from './command.js';
+import { finishRenewal, lacksTakeOver } from './late-renewal.js';
 import { actOf, addVersion, canRenew, type Committed, NO_CONDITIONS } from './owner-key.js';
 
 /** Heirs want whatever they have not opened. An owner wants what she has not recovered since she claimed. */
@@ -108,6 +109,8 @@ export async function takeOver(
 ): Promise<void> {
   const { item } = version;
   const { owner, device } = claim;
+  if (lacksTakeOver(ownership.error) && version.damagedOn.size > 0)
+    ownership = { status: 'rotated', rotation: await finishRenewal(life, device, item) };
   if (ownership.status === 'unchanged' || ownership.error !== undefined)
     throw new Error(`the take-over of ${item.name} ended as "${ownership.status}"`, { cause: ownership.error });
   if (item.device.holder === 'thief') item.replacedDevice = item.device;

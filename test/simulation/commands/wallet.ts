@@ -13,7 +13,6 @@ import {
 import { fromUtf8, utf8 } from '@wardkeep/crypto/internal';
 import {
   encodeFedimintWallet,
-  parseEnvelopeOf,
   parseFedimintWallet,
   type FedimintWallet,
   hasFedimintWalletTitle,
@@ -33,6 +32,7 @@ import {
   type RealVersion,
 } from '../people.js';
 import { chooseHers } from './choose.js';
+import { storedVersion } from './late-renewal.js';
 import { command, NO_ARGS } from './command.js';
 import { addItem, newItem } from './enrol.js';
 import { interrupt } from './interrupt.js';
@@ -73,11 +73,6 @@ const changed = (wallet: FedimintWallet, change: InviteChange): FedimintWallet =
   ...wallet,
   invites: CHANGES[change](guardiansIn(wallet)).flatMap((peers, at) => peers.map((peer) => inviteOf(at, [peer]))),
 });
-
-async function storedVersion({ context }: Device, id: string | null) {
-  const { backupId, manifest } = (await readState(context)).backups.find((each) => each.backupId === id)!;
-  return { backupId, manifestId: parseEnvelopeOf(manifest, 'manifest').id };
-}
 
 /** Her wallets differ only in their number, and none may replace another (promise 6). */
 export const addWallet = command({

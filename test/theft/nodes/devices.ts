@@ -8,6 +8,7 @@ import {
   type Plan,
   type StatementId,
 } from '@wardkeep/protocol/internal';
+import { lacksTakeOver, RECORD_PASS_MS } from '../../simulation/commands/late-renewal.js';
 import { withoutAsking } from '../../support/without-asking.js';
 import type { Federation } from '../../simulation/world/federation.js';
 import { sleep } from '../../simulation/world/virtual-time.js';
@@ -15,8 +16,6 @@ import { type Change, type Claim, HER_DELAY_DAYS, heirWith, peopleOf, POSTPONEME
 import type { Heir, Name, Person, Recovery, Signed, Signer, Version } from '../world.js';
 
 const HEIRS_PHRASE = 'a red kite over the harbour wall';
-/** Nodes fetch the records that they lack once a minute. */
-const RECORD_PASS_MS = 65_000;
 /** The client signs no wait below a week for a backup without a sentence, so that one has the default. */
 const BY_NAME = { heirs: false } as const;
 const wordsOf = (person: Person): string => `the blue boat that ${person} sailed`;
@@ -289,9 +288,7 @@ export class Devices {
 
   /** A renewal needs all three guardians. She is told to try again later if a restored one has yet to learn of her new key. */
   #awaitsRestored(error: unknown): boolean {
-    const refusals = error instanceof client.TooFewGuardiansError ? error.outcomes : [];
-    const isBehind = refusals.some((each) => each.kind === 'refused' && each.error.code === 'OWNER_KEY_REPLACED');
-    return isBehind && this.federation.up.some(({ wasRestored }) => wasRestored);
+    return lacksTakeOver(error) && this.federation.up.some(({ wasRestored }) => wasRestored);
   }
 
   /** A take-over names only the public key. The client derives that from a seed that is stored with the claim. */
