@@ -71,6 +71,12 @@ export const NAME_LOCK_LIVES: Readonly<Record<string, Script>> = {
     opened([1]),
     doubted(0),
   ),
+  'name-lock-with-a-longer-wait': life(
+    enrol({ ...BY_NAME, terms: terms({ delayDays: 20 }) }),
+    losePhone,
+    claim('kit'),
+    on('Ada', the.viewClaim),
+  ),
   'name-lock-on-her-number-alone': life(enrol(), losePhone, claim('contact'), concludeClaims, opened([1]), doubted(1)),
   'name-lock-lost-again-while-waiting': life(
     enrol(),

@@ -10,7 +10,9 @@ import {
   requireFresh,
   shownDelayEnd,
   claimRules,
+  latest,
   LIMITS,
+  recoveryDeadline,
   expiredBackups,
   unopenedBackups,
   verifyKemOffer,
@@ -121,7 +123,7 @@ export class ClaimQueryService {
     const response: ClaimQueryResponse = {
       status: hasExpired ? 'expired' : reached,
       openedAt: claim.opened_at,
-      expiresAt: this.visibleExpiry(snapshot),
+      expiresAt: this.visibleExpiry(snapshot, shown.backups),
       approvalsNeeded: ballot.config.size.approvalThreshold,
       epoch: membership.current.epoch,
       votes: facts.votes.slice(-128).map(({ vote }) => vote.statement.text),
@@ -161,10 +163,11 @@ export class ClaimQueryService {
     return { joins, backups: shown, ...(unconfirmedNames.length > 0 && { unconfirmedNames }) };
   }
 
-  /** Backups can extend a claim's lifetime. Before the delay ends, the real expiry would reveal that one exists. */
-  private visibleExpiry({ claim, state }: ClaimSnapshot): number {
+  /** Backups can extend a claim's lifetime. Before the delay ends, only those count that the claimant is shown. */
+  private visibleExpiry({ claim, state }: ClaimSnapshot, shown: readonly BackupSnapshot[]): number {
     const { approvedAt, delayEndsAt, expiresAt } = state;
     if (approvedAt === null || delayEndsAt === null) return claim.expires_at;
-    return this.clock.now() < delayEndsAt ? delayEndsAt + LIMITS.claimLifetimeSeconds * 1000 : expiresAt;
+    if (this.clock.now() >= delayEndsAt) return expiresAt;
+    return recoveryDeadline(state, latest(delayEndsAt, ...shown.map((each) => each.state.releasableAt)));
   }
 }
