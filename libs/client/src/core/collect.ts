@@ -117,10 +117,14 @@ class FanOut<T> {
       this.#stop.abort();
     }
     for (const places of new Set(this.#guardians.map((guardian) => guardian.places))) await places?.save(this.#context);
-    const outcomes = this.#guardians.map(
-      ({ index }) => this.#outcomes.get(index) ?? this.#failures.get(index) ?? ({ index, kind: 'skipped' } as const),
-    );
-    return { outcomes, ok: okOf(outcomes), enough: this.#isEnough() };
+    const enough = this.#isEnough();
+    const outcomes = this.#guardians.map(({ index }): Outcome<T> => {
+      const failure = this.#failures.get(index);
+      // One who has asked the device to wait for its turn is merely slow, unless that explains why there are too few.
+      const isLate = enough && failure?.kind === 'unreachable' && isCrowdedCode(failure.error.problemCode);
+      return this.#outcomes.get(index) ?? (failure === undefined || isLate ? { index, kind: 'skipped' } : failure);
+    });
+    return { outcomes, ok: okOf(outcomes), enough };
   }
 
   /** Adds one guardian after every hedging interval. */

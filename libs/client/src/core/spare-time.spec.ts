@@ -39,6 +39,11 @@ describe('when an operation has several rounds', () => {
     expect(await round([HANGS, 0, 0, 0])).toEqual({ ms: 0, kinds: 'skipped ok ok ok' });
   });
 
+  it('calls a guardian slow who has asked it to wait for its turn', async () => {
+    const crowded = new UnreachableError(1, 'GUARDIAN_BUSY', { retryAfterMs: 5000, problemCode: 'OVERLOADED' });
+    expect(await setUp()([crowded, 0, 0, 0])).toEqual({ ms: 1500, kinds: 'skipped ok ok ok' });
+  });
+
   it('adds up the waits for a guardian who is always a little late', async () => {
     const round = setUp();
     const times = [];
