@@ -2,7 +2,20 @@
 import * as the from './commands/index.js';
 import { concludeClaims } from './random-life.js';
 import type { Script } from './run-life.js';
-import { addWill, enrol, enrolWill, inherit, on, QUORUM, script, terms, wait } from './script-steps.js';
+import { addWill, enrol, enrolWill, inherit, on, QUORUM, script, type Step, terms, wait } from './script-steps.js';
+
+const saveG4 = on('G4', the.saveShareFile);
+
+const recoveredAfterRestore = (...before: Step[]) =>
+  script(
+    '3-of-4',
+    ...before,
+    on('G4', the.restore),
+    on('Ada', the.loseDevice),
+    on('Ada', the.claimAsOwner, QUORUM),
+    wait(2),
+    on('Ada', the.recover, { isDefault: true, isAll: true }),
+  );
 
 export const RESTORE_LIVES: Readonly<Record<string, Script>> = {
   'recovered-item-renewed-after-restore': script(
@@ -38,17 +51,8 @@ export const RESTORE_LIVES: Readonly<Record<string, Script>> = {
     wait(45),
     on('Ada', the.claimAsOwner, QUORUM),
   ),
-  'recovered-before-repair': script(
-    '3-of-4',
-    enrol('Ada'),
-    on('G4', the.saveShareFile),
-    on('Ada', the.renew, terms()),
-    on('G4', the.restore),
-    on('Ada', the.loseDevice),
-    on('Ada', the.claimAsOwner, QUORUM),
-    wait(2),
-    on('Ada', the.recover, { isDefault: true, isAll: true }),
-  ),
+  'recovered-before-repair': recoveredAfterRestore(enrol('Ada'), saveG4, on('Ada', the.renew, terms())),
+  'recovered-while-one-lacks-the-backup': recoveredAfterRestore(saveG4, enrol('Ada')),
   'item-erased-then-two-restores': script(
     '2-of-3',
     on('Ada', the.enrol, { terms: terms({ silenceDays: 180 }), withWill: true, form: 'will' } as const),

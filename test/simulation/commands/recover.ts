@@ -30,10 +30,12 @@ import {
   type RealVersion,
   targetsOf,
   needsWords,
+  newestOf,
 } from '../people.js';
+import { sleep } from '../world/virtual-time.js';
 import { chooseHers } from './choose.js';
 import { command, NO_ARGS } from './command.js';
-import { finishRenewal, lacksTakeOver } from './late-renewal.js';
+import { finishRenewal, lacksTakeOver, RECORD_PASS_MS } from './late-renewal.js';
 import { actOf, addVersion, canRenew, type Committed, NO_CONDITIONS } from './owner-key.js';
 
 /** Heirs want whatever they have not opened. An owner wants what she has not recovered since she claimed. */
@@ -84,6 +86,8 @@ export const recover = command({
       checkDoubt(life, claim, version, recovered);
       if (claim.kind === 'recovery') await takeOver(life, claim, version, recovered);
       if (claim.kind === 'recovery' && recovered.doubt !== undefined) await closeDoubted(life, version.item);
+      // A guardian who lacked the version learns of its release from the others' record.
+      if (version !== newestOf(version.item) && version.damagedOn.size > 0) await sleep(RECORD_PASS_MS);
       await life.settle();
       if (claim.kind === 'inheritance') checkBeneficiaryIsTold(life, claim, version.item);
       if (!isAll) break;
