@@ -147,6 +147,10 @@ type Content = Pick<RealVersion, 'policy' | 'secret' | 'phrases' | 'isRenamed' |
 
 const nextName = ({ name, versions }: RealItem): string => `${name} version ${versions.length + 1}`;
 
+/** By default a version needs every guardian, so she settles for fewer while one is away. */
+export const receiptsNow = ({ reshare, federation }: Life): { minReceipts?: 'fewest' } =>
+  reshare === null && federation.up.length === federation.size.n ? {} : { minReceipts: 'fewest' };
+
 /** Prepares the first or the next version, with a new secret and new phrases. */
 export async function draftVersion(life: Life, item: RealItem, terms: Terms, withWill: boolean) {
   const name = nextName(item);
@@ -155,7 +159,7 @@ export async function draftVersion(life: Life, item: RealItem, terms: Terms, wit
   const phrase = item.form === 'no-phrase' ? null : phrases.inheritance;
   const secret = `the secret of ${name}`;
   const { policy, paths, plan } = await draftPolicy(life, item, terms, withWill);
-  const isEverybodyUp = life.reshare === null && life.federation.up.length === life.federation.size.n;
+  const receipts = receiptsNow(life);
   const send = () =>
     life.onDevice(item.device, (device) => {
       const request = {
@@ -166,7 +170,7 @@ export async function draftVersion(life: Life, item: RealItem, terms: Terms, wit
         inheritance: paths.inheritance === undefined ? null : { phrase, policy: paths.inheritance },
         plan,
         withoutSpare: terms.withoutSpare,
-        ...(!isEverybodyUp && { minReceipts: 'fewest' as const }),
+        ...receipts,
       };
       return item.backupId === null
         ? enrol(device, request)

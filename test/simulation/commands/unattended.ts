@@ -4,7 +4,7 @@ import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { checkDeathNotice } from '../invariants/truth.js';
 import { enrolledNameOf, isThere, newestOf } from '../people.js';
 import { command, NO_ARGS } from './command.js';
-import { actOf, addVersion, canRenew } from './owner-key.js';
+import { actOf, addVersion, canRenew, receiptsNow } from './owner-key.js';
 
 export const updateUnattended = command({
   name: 'update-unattended',
@@ -35,6 +35,7 @@ export const updateUnattended = command({
         policy: paths.recovery,
         inheritance: paths.inheritance === undefined ? null : { phrase: null, policy: paths.inheritance },
         plan: plan ?? undefined,
+        ...receiptsNow(life),
       };
       return commitRenewal(device, request).catch((error: unknown) => {
         if (error instanceof ClientError && error.code === 'UPDATE_PUT_OFF') return null;
