@@ -43,6 +43,16 @@ const reportDeath: Step = async (life) => {
 };
 
 export const WARNING_LIVES: Readonly<Record<string, Script>> = {
+  'newcomer-after-release': script(
+    '2-of-3',
+    enrolWill('Ada'),
+    on('Ada', the.die),
+    inherit('Ada'),
+    wait(31),
+    on('Ada', the.recover, { isDefault: true, isAll: true }),
+    replace(2),
+    wait(8),
+  ),
   'paused-from-another-browser': script(
     '3-of-4',
     enrol('Ada'),

@@ -61,6 +61,11 @@ describe('the release decision for an inheritance claim', () => {
     expect(decide()).toBe('ok');
   });
 
+  it('doubles the wait of a guardian who has sent no warning only until the release', () => {
+    expect(decide({ isOwnerTold: false })).toBe('DELAY_NOT_OVER');
+    expect(decide({ isOwnerTold: false, released: true })).toBe(decide());
+  });
+
   it('expires 90 days after the longest possible waiting period', () => {
     expect(decide({ now: NOW + 150 * DAY })).toBe('ok');
     expect(decide({ now: NOW + 150 * DAY + 1 })).toBe('CLAIM_EXPIRED');

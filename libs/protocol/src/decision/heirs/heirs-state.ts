@@ -100,16 +100,19 @@ function waitingAfterRestart({ waitsFrom, ...facts }: HeirsFacts & WaitingFacts)
  * the waiting time, or it would be a way around the pause (promise 2).
  */
 function waitingForHeirs(facts: HeirsFacts & WaitingFacts): Waiting {
-  const waiting = waitingOf(withoutLateBounce(facts));
+  const waiting = waitingOf(asWarnedOnceReleased(facts));
   const readyAt = addSeconds(waiting.expiresAt, -LIMITS.readySeconds);
   const ownExpiry = afterStandstills(readyAt, waiting.expiresAt, facts.memory ?? WHOLE_MEMORY, facts.now);
   const expiresAt = latest(ownExpiry, addSeconds(facts.overriddenAt, LIMITS.readySeconds), facts.extendedUntil);
   return waitingAfterPause({ ...waiting, expiresAt }, facts.pause ?? facts.earlier?.pause);
 }
 
-/** A bounce is ignored once this node's share is out. A longer wait would only block the heir's retry (promise 7). */
-function withoutLateBounce(facts: HeirsFacts & WaitingFacts): WaitingFacts {
-  return facts.released ? { ...facts, bouncedAt: null } : facts;
+/**
+ * After a release, a bounce is ignored, and so is a missing warning: a guardian who comes later sends none. A longer wait would
+ * only block the heir's retry (promise 7).
+ */
+function asWarnedOnceReleased(facts: HeirsFacts & WaitingFacts): WaitingFacts {
+  return facts.released ? { ...facts, isOwnerTold: true, bouncedAt: null } : facts;
 }
 
 const NO_CERTIFICATE = Object.freeze({
