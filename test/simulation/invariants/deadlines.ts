@@ -1,6 +1,7 @@
 // Promises 7 and 10: the dates that cases and claimants' devices show.
 import { claimStatus } from '@wardkeep/client/internal';
 import { dayOf, type Life } from '../life.js';
+import { matchedAt } from '../oracle/name-lock.js';
 import { fetchableUntil, opensAt } from '../oracle/release.js';
 import { claimedItems, newestOf, type RealClaim, type RealVersion } from '../people.js';
 import type { Guardian } from '../world/guardian.js';
@@ -45,7 +46,14 @@ export async function checkToldOfExpiry(life: Life, claim: RealClaim, version: R
   const isWanted = claimedItems(claim).includes(item) && version === newestOf(item) && claim.releases.length === 0;
   if (!isWanted || !life.isQuiet || claim.expiredFor.has(item) || claim.vetoes.length > 0) return;
   claim.expiredFor.add(item);
-  const { status, heirs, unavailable = [] } = await life.onDevice(claim.device, (device) => claimStatus(device));
+  const report = await life.onDevice(claim.device, (device) => claimStatus(device));
+  const { status, heirs, unavailable = [] } = report;
+  // Promise 10: she learns nothing of an unmatched backup, and is not sent for a match that comes too late.
+  if (matchedAt({ ...life.situationOf(claim.owner), claim, item, bound: 'latest' }, version) === Infinity) {
+    if (report.hasUnmatched)
+      life.fail('expiry', `${claim.name} has expired for ${item.name}, but still asks for a match`);
+    return;
+  }
   const explained = [...unavailable, ...(heirs ?? []).filter(({ missing }) => missing === 'CLAIM_EXPIRED')];
   if (status !== 'expired' && explained.every(({ backupId }) => backupId !== item.backupId))
     life.fail('expiry', `${claim.name} has expired for ${item.name}, but its device shows only "${status}"`);

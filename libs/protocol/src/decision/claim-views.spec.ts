@@ -219,6 +219,15 @@ describe('what a claimant learns of a backup that is locked by a name', () => {
     expect(isToldOfUnmatched(claim)).toBe(false);
   });
 
+  it('asks heirs for no match after their deadline, although another item keeps their claim alive', () => {
+    const story = new Story().enrolByName('a').enrol('b');
+    const claim = story.claim('inheritance').approve();
+    story.wait(179);
+    expect(isToldOfUnmatched(claim.match())).toBe(true);
+    story.wait(2);
+    expect([claim.derive().state.status, isToldOfUnmatched(claim)]).toEqual(['approved', false]);
+  });
+
   it('says that it is unmatched, also beside a backup with a sentence', () => {
     expect(isToldOfUnmatched(new Story().enrolByName('a').enrol('b').claim().approve())).toBe(true);
   });

@@ -23,7 +23,11 @@ export function withoutUnmatched<V extends ClaimedVersion>(versions: readonly V[
 
 /** From the q-th approval, a claimant is told that guardians could still match a backup to her (promise 7). */
 export const hasUnmatched = (state: ClaimState, versions: readonly ClaimedVersion[]): boolean =>
-  isLive(state) && versions.some((each) => isUnmatched(each) && (each.isClaimable || explainsAbsence(each, versions)));
+  isLive(state) && versions.some((each) => awaitsMatch(each) && (each.isClaimable || explainsAbsence(each, versions)));
+
+/** Another item can keep an heirs' claim alive after its deadline for matches (promise 10). */
+const awaitsMatch = (version: ClaimedVersion): boolean =>
+  isUnmatched(version) && version.state.heirs?.refusal?.code !== 'CLAIM_EXPIRED';
 
 /** A thief may have deleted or renamed her only backup. She must learn of that, but only once it is matched to her. */
 function explainsAbsence(version: ClaimedVersion, all: readonly ClaimedVersion[]): boolean {
