@@ -3,7 +3,17 @@ import type { Forecast } from './invariants/forecast.js';
 import type { ClientContext } from '@wardkeep/client/internal';
 import type { SigningKey } from '@wardkeep/crypto/internal';
 import type { BackupId, FederationId, Plan, StatementId } from '@wardkeep/protocol/internal';
-import type { Claim, Ground, Item, Kind, OwnerHistory, Policy, Version } from './oracle/history.js';
+import {
+  type Claim,
+  type Ground,
+  type Item,
+  type Kind,
+  MARGIN,
+  type OwnerHistory,
+  PERIODS,
+  type Policy,
+  type Version,
+} from './oracle/history.js';
 import type { Guardian } from './world/guardian.js';
 
 export const OWNERS = 'Ada Ben Cleo Dov Edda Femi Gus Hana Ivo Jun Kai Lena Milo Nora Otis Pia'.split(' ');
@@ -145,8 +155,19 @@ export const isThere = (item: RealItem): boolean =>
   item.deletions.every(({ at }) => at < newestOf(item).at);
 
 /** The items that guardians have to show with a claim. */
-export const claimedItems = ({ owner, kind }: RealClaim): RealItem[] =>
-  owner.items.filter((item) => isThere(item) && (kind === 'recovery' ? item.form !== 'will' : hasWill(item)));
+export const claimedItems = ({ owner, kind, openedAt }: RealClaim): RealItem[] =>
+  owner.items.filter(
+    (item) =>
+      isThere(item) && (kind === 'recovery' ? item.form !== 'will' : hasWill(item) && !barsExecutors(item, openedAt)),
+  );
+
+/** Admitting executors to a backup without a plan is a loosening, so her refusal binds a claim that opens within its delay (promise 1). */
+const barsExecutors = ({ form, policies }: RealItem, openedAt: number): boolean =>
+  form === 'unplanned' &&
+  policies.some(
+    ({ will }, at) =>
+      will === null && (policies[at + 1]?.at ?? Infinity) + PERIODS.inheritance.loosening + MARGIN > openedAt,
+  );
 
 /** How all addresses of an item begin, such as "ada.1.". */
 export const mailPrefixOf = ({ name }: RealItem): string => `${name.toLowerCase().replace("'s item ", '.')}.`;

@@ -62,13 +62,14 @@ export async function checkMatchTask(life: Life, claim: RealClaim, guardian: Gua
   if (!informedGuardians(life, claim).includes(guardian)) return;
   // A guardian who is an executor has no say.
   if (claim.owner.items.some(({ policies }) => policies.some(({ will }) => will?.guardian === guardian.name))) return;
+  // Read before the case, because others' matches may arrive in between and end the task.
+  const { cases }: CasesResponse = await guardian.operate('GET', '/cases?status=todo&limit=100');
   const { status, ownDecision, backups }: CaseView = await guardian.operate('GET', `/cases/${claim.claimId}`);
   const isUnmatched = backups.some(
     ({ heirs, isSuperseded, byName }) =>
       !isSuperseded && byName?.isMatched !== false && heirs?.missing === 'NOT_MATCHED',
   );
   if (status !== 'approved' || ownDecision !== 'approve' || !isUnmatched) return;
-  const { cases }: CasesResponse = await guardian.operate('GET', '/cases?status=todo&limit=100');
   const tasks = cases.find(({ claimId }) => claimId === claim.claimId)?.progress?.tasks ?? [];
   if (!tasks.some(({ kind }) => kind === 'match'))
     life.fail('tasks', `the inbox of ${guardian.name} does not ask for a match on ${claim.name}`);

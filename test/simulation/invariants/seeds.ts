@@ -2,6 +2,7 @@
 import { claimStatus, type ClaimStatusReport, type ClientContext, type Recovered } from '@wardkeep/client/internal';
 import type { Life } from '../life.js';
 import { expectedDoubt } from '../oracle/name-lock.js';
+import { MARGIN, PERIODS } from '../oracle/history.js';
 import { quorumAt } from '../oracle/quorums.js';
 import { standingApprovals } from '../oracle/release.js';
 import { claimedItems, fits, type Lookalike, newestOf, type RealClaim, type RealVersion } from '../people.js';
@@ -53,6 +54,8 @@ function checkToldOfUnmatched(life: Life, claim: RealClaim, { hasUnmatched }: Cl
     life.fail('disclosure', `${claim.name} learns of unmatched backups before its quorum`);
   const isInformed = informedGuardians(life, claim).length === life.federation.size.n && !claim.mayBeClosed;
   const isApproved = quorumAt(situation, standingApprovals(claim), 'latest') < Infinity;
+  // Another item can keep an heirs' claim alive when it is too late for a match.
+  if (claim.kind === 'inheritance' && situation.now > claim.openedAt + PERIODS.inheritance.undecided - MARGIN) return;
   const missed = claimedItems(claim).find(
     (item) => newestOf(item).isByName && claim.backupMatches.every((each) => each.item !== item),
   );
