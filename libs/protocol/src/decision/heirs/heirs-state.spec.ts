@@ -66,6 +66,11 @@ describe('the release decision for an inheritance claim', () => {
     expect(decide({ isOwnerTold: false, released: true })).toBe(decide());
   });
 
+  it('keeps the end of a doubled wait that was over before the release', () => {
+    const facts = factsOf({ isOwnerTold: false, now: NOW + 61 * DAY });
+    expect(heirsBackupState({ ...facts, released: true }).releasableAt).toBe(heirsBackupState(facts).releasableAt);
+  });
+
   it('expires 90 days after the longest possible waiting period', () => {
     expect(decide({ now: NOW + 150 * DAY })).toBe('ok');
     expect(decide({ now: NOW + 150 * DAY + 1 })).toBe('CLAIM_EXPIRED');

@@ -1,7 +1,7 @@
 /** The state of one backup under one inheritance claim (docs/protocol/inheritance.md). */
 import { LIMITS } from '../../limits.js';
 import { afterStandstills, type Memory, WHOLE_MEMORY } from '../../membership/memory.js';
-import { addSeconds, earliest, latest } from '../../times.js';
+import { addSeconds, earliest, isReached, latest } from '../../times.js';
 import { rejection, type RuleRejection } from '../../verdict.js';
 import { backupStatusOf, type BackupState } from '../status/backup-state.js';
 import type { ClaimPause } from '../status/claim-pause.js';
@@ -108,11 +108,13 @@ function waitingForHeirs(facts: HeirsFacts & WaitingFacts): Waiting {
 }
 
 /**
- * After a release, a bounce is ignored, and so is a missing warning: a guardian who comes later sends none. A longer wait would
- * only block the heir's retry (promise 7).
+ * After a release, a longer wait would only block the heir's retry (promise 7). A bounce is then ignored. So is a missing warning,
+ * which a guardian who comes later never sends; one who has sat out the doubled wait keeps its date.
  */
 function asWarnedOnceReleased(facts: HeirsFacts & WaitingFacts): WaitingFacts {
-  return facts.released ? { ...facts, isOwnerTold: true, bouncedAt: null } : facts;
+  if (!facts.released) return facts;
+  const unbounced = { ...facts, bouncedAt: null };
+  return isReached(waitingOf(unbounced).until, facts.now) ? unbounced : { ...unbounced, isOwnerTold: true };
 }
 
 const NO_CERTIFICATE = Object.freeze({
