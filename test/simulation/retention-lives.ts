@@ -95,5 +95,13 @@ export const RETENTION_LIVES: Readonly<Record<string, Script>> = {
     concludeClaims,
     ...[31, 2, 53, 4, 2, 265, 130, 2].map(wait),
   ),
+  'notice-from-before-a-newcomer': script(
+    '2-of-3',
+    enrolWill('Ada'),
+    on('Ada', the.reportDeath),
+    replace(1),
+    replace(1),
+    ...[410, 2].map(wait),
+  ),
   'loosening-announced': script('2-of-3', enrolWill('Ada'), steal, changePlan),
 };

@@ -6,6 +6,9 @@ import { IDENTITY, OPERATOR } from '../../testing/claimants.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 import { describeOnBothEngines } from '../../testing/databases.js';
 import { DAY, HEIR, heirsOn } from '../../testing/heirs.fixture.js';
+import { ClaimIdentityService } from '../claims/identity/claim-identity.service.js';
+import { KeptDetailsService } from '../claims/identity/kept-details.service.js';
+import { ClaimStatusService } from '../claims/status/claim-status.service.js';
 
 const CLARA = { ...HEIR, givenNames: 'Clara' };
 
@@ -41,6 +44,16 @@ describeOnBothEngines('when an unadmitted inheritance claim lasts into later epo
     expect(shown.identity).toMatchObject(IDENTITY);
     expect(shown.heirs?.joins).toMatchObject([{ identity: { givenNames: 'Clara', contact: '+41 31' } }]);
     expect((await node.deathViews.list()).notices).toMatchObject([{ identity: IDENTITY }]);
+  });
+
+  it('erases details without a statement at the next reshare', async () => {
+    const details = await node
+      .get(ClaimIdentityService)
+      .findDetails(await node.get(ClaimStatusService).getClaim(built.claim.id), 'transfer');
+    await node.get(KeptDetailsService).keep('stray', details!, node.config.epoch);
+    expect(await node.count('kept_details', "statement_id = 'stray'")).toBe(1);
+    await moveAndErase();
+    expect(await node.count('kept_details', "statement_id = 'stray'")).toBe(0);
   });
 
   it('erases those identities 90 days after the claim ends', async () => {

@@ -21,7 +21,7 @@ describeOnBothEngines('rows under an old storage key that no longer decrypt', (d
       await updateRows(tx, 'claims', { identity_sealed: sealed }, claim);
       await insertRow(tx, 'evidence', { ...claim, ...file, key_sealed: sealed, key_epoch: 1 });
       await insertRow(tx, 'plan_keys', { policy_id: 'damaged', epoch: 1, sealed });
-      await insertRow(tx, 'kept_details', { statement_id: 'damaged', epoch: 1, sealed });
+      await insertRow(tx, 'kept_details', { statement_id: claim.claim_id, epoch: 1, sealed });
       await insertRow(tx, 'case_notes', {
         ...claim,
         note_id: 'damaged',

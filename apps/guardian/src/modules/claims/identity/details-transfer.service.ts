@@ -66,6 +66,8 @@ export class DetailsTransferService {
 
   /** Stores one guardian's details unverified. The identity check compares them with the statement later. */
   async take(statementId: StatementId, sealed: string): Promise<void> {
+    // Details are erased with their statement. A claim that arrives later brings its own.
+    if (!(await this.statements.hasStatement(this.db, statementId))) return;
     const details = await this.#open(statementId, sealed);
     if (details !== null) await this.db.write((tx) => this.keep(tx, new Map([[statementId, details]])));
   }

@@ -28,6 +28,18 @@ export class KeptDetailsRepository {
     await tx.run(insertIfAbsent('kept_details', row));
   }
 
+  hasStatement(reader: Reads, statementId: string): Promise<boolean> {
+    return reader.exists(kysely.selectFrom('statements').select('id').where('id', '=', statementId));
+  }
+
+  /** Nothing else would erase details of an earlier epoch whose statement has never arrived. */
+  async dropStray(tx: Tx, beforeEpoch: number): Promise<void> {
+    const held = kysely.selectFrom('statements').select('id');
+    await tx.run(
+      kysely.deleteFrom('kept_details').where('epoch', '<', beforeEpoch).where('statement_id', 'not in', held),
+    );
+  }
+
   /** Details that are encrypted under the storage key of an earlier epoch. */
   listSealedBefore(reader: Reads, epoch: number, limit: number): Promise<KeptDetailsRow[]> {
     return reader.all(selectRows('kept_details').where('epoch', '<', epoch).limit(limit));

@@ -40,6 +40,7 @@ export class KeptDetailsService implements EpochContents {
   }
 
   async reencrypt(tx: Tx, toEpoch: number, limit: number): Promise<number> {
+    await this.rows.dropStray(tx, toEpoch);
     const rows = await this.rows.listSealedBefore(tx, toEpoch, limit);
     for (const row of rows) {
       const sealed = reseal(this.keystore, contextOf(row.statement_id), row.sealed, row.epoch, toEpoch);
