@@ -16,6 +16,7 @@ import {
 import { Database, type Tx } from '../../../platform/database/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
 import { FederationService } from '../../membership/federation.service.js';
+import { StatementRepository } from '../../statements/statement.repository.js';
 import { ClaimKindRegistry, type DetailCarrier } from '../claim-kind.registry.js';
 import { ClaimRepository } from '../claim.repository.js';
 import { ClaimIdentityService } from './claim-identity.service.js';
@@ -33,7 +34,8 @@ export class DetailsTransferService {
     private readonly federation: FederationService,
     private readonly identities: ClaimIdentityService,
     private readonly claims: ClaimRepository,
-    private readonly statements: KeptDetailsRepository,
+    private readonly statements: StatementRepository,
+    private readonly carriers: KeptDetailsRepository,
     private readonly kept: KeptDetailsService,
     private readonly kinds: ClaimKindRegistry,
   ) {}
@@ -44,7 +46,7 @@ export class DetailsTransferService {
     recipient: string,
   ): Promise<{ people: { statementId: StatementId; sealed: string }[]; next: number | null }> {
     const types = ['claim', ...this.kinds.listDetailCarriers().map(({ type }) => type)];
-    const rows = await this.statements.page(this.db, types, after, PAGE);
+    const rows = await this.carriers.page(this.db, types, after, PAGE);
     const people: { statementId: StatementId; sealed: string }[] = [];
     for (const row of rows) {
       const sealed = await this.sealFor(row, recipient);
@@ -67,7 +69,7 @@ export class DetailsTransferService {
   /** Stores one guardian's details unverified. The identity check compares them with the statement later. */
   async take(statementId: StatementId, sealed: string): Promise<void> {
     // Details are erased with their statement. A claim that arrives later brings its own.
-    if (!(await this.statements.hasStatement(this.db, statementId))) return;
+    if (!(await this.statements.has(this.db, statementId))) return;
     const details = await this.#open(statementId, sealed);
     if (details !== null) await this.db.write((tx) => this.keep(tx, new Map([[statementId, details]])));
   }

@@ -28,10 +28,6 @@ export class KeptDetailsRepository {
     await tx.run(insertIfAbsent('kept_details', row));
   }
 
-  hasStatement(reader: Reads, statementId: string): Promise<boolean> {
-    return reader.exists(kysely.selectFrom('statements').select('id').where('id', '=', statementId));
-  }
-
   /** Nothing else would erase details of an earlier epoch whose statement has never arrived. */
   async dropStray(tx: Tx, beforeEpoch: number): Promise<void> {
     const held = kysely.selectFrom('statements').select('id');
