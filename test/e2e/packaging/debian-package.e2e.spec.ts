@@ -152,10 +152,10 @@ describeWithDebian('the Debian package', () => {
       });
     });
 
-    it('takes a corrected name, and serves both apps with certificates from the authority', async () => {
+    it('takes a corrected name, and serves its page and the admin app with certificates from the authority', async () => {
       await expectWorkingCode(await run(`umask 077; ${SET_UP}`));
       for (const [name, app] of [
-        ['guardian.example', 'portal'],
+        ['guardian.example', 'portal/guardian-page'],
         ['admin.guardian.example', 'admin'],
       ]) {
         const [script] = /assets\/[^"]+\.js/.exec(readFileSync(join(ROOT, `apps/${app}/dist/index.html`), 'utf8'))!;
