@@ -81,7 +81,8 @@ for (const engine of ENGINES) {
       'she recovers it in another browser, once a guardian has approved in the admin app',
       async () => {
         const page = await open(`${federation.home}/#/recover`);
-        await page.press('Guardians of');
+        await page.type('Code or guardian', federation.at(1).url);
+        await page.press('Continue');
         await page.check('A guardian read');
         await page.typeIdentity(owner);
         await page.press('Start recovery');
