@@ -8,7 +8,6 @@ import {
   type PeerResult,
   type PeerRoute,
 } from '@wardkeep/protocol/internal';
-import { Clock } from '../../platform/clock/clock.js';
 import { LOG, type Log } from '../../platform/logging/logger.js';
 import { DOWNLOAD } from '../peers/node.client.js';
 import { PeerClient } from '../peers/peer.client.js';
@@ -21,6 +20,7 @@ const DELAY_STEP_MS = 10_000;
 /** Requests data from other guardians. A failure is logged with its cause and kept for the operator, and the caller tries another. */
 @Injectable()
 export class SourceClient {
+  /** On the monotonic clock. */
   readonly #silentUntil = new Map<number, number>();
   /** The latest failure for each guardian and route. */
   readonly #problems = new Map<string, SourceProblem>();
@@ -28,7 +28,6 @@ export class SourceClient {
   readonly #delays = new Map<string, number>();
 
   constructor(
-    private readonly clock: Clock,
     private readonly peers: PeerClient,
     @Inject(LOG) private readonly log: Log,
   ) {}
@@ -78,7 +77,7 @@ export class SourceClient {
     signal?: AbortSignal,
   ): Promise<PeerResult<Name> | null> {
     const asked = performance.now();
-    if (this.clock.now() < (this.#silentUntil.get(index) ?? 0)) return null;
+    if (asked < (this.#silentUntil.get(index) ?? 0)) return null;
     try {
       const options = { ...DOWNLOAD, signal };
       const parsed = await this.peers.safeCall(index, route, body, options);
@@ -91,7 +90,7 @@ export class SourceClient {
       this.fail(index, route, cause, error.code, { err: error });
       const waited = performance.now() - asked;
       if (waited > DOWNLOAD.timeoutMs / 10)
-        this.#silentUntil.set(index, this.clock.now() + Math.min(waited, DOWNLOAD.timeoutMs));
+        this.#silentUntil.set(index, performance.now() + Math.min(waited, DOWNLOAD.timeoutMs));
     } finally {
       const key = keyOf(index, route);
       this.#delays.set(key, (this.#delays.get(key) ?? 0) + Math.max(0, performance.now() - asked - PROMPT_MS));
