@@ -20,6 +20,7 @@ import { IDENTITY, keyOf } from '../../testing/claimants.fixture.js';
 import { INHERITANCE_POLICY, DAY, NOTARY } from '../../testing/heirs.fixture.js';
 import { countWhere } from '../../testing/tables.js';
 import { enrolOn } from '../reshare/enrolled.fixture.js';
+import { PeerStatusService } from '../peers/peer-status.service.js';
 import { Lifetime } from '../reshare/lifetime.fixture.js';
 import { StatementService } from '../statements/statement.service.js';
 import { BATCH_PAUSE_MS, OWNERS_PER_BATCH } from './mail/guardian-change-mail.service.js';
@@ -152,6 +153,20 @@ describeOnBothEngines('when the guardians change', (databases) => {
     await node.moveTo({});
     expect([await after(1), await after(BATCH_PAUSE_MS)]).toEqual([[], [TO_OWNER, TO_EXECUTOR]]);
     expect(listing.mock.calls.map(([, last]) => last)).toEqual(['', '!099', '!199']);
+  });
+
+  it('is not held up by a batch that was due while its clock was ahead', async () => {
+    await notified.start();
+    const before = Array.from({ length: OWNERS_PER_BATCH }, (_, at) => `!${String(at).padStart(3, '0')}`);
+    const owners = [...before, notified.sealed.manifest.body.header.ownerKey];
+    jest
+      .spyOn(node.backups, 'listOwners')
+      .mockImplementation(async (_, last, limit) => owners.filter((key) => key > last).slice(0, limit));
+    await node.moveOn(notified.sealed);
+    const agrees = jest.spyOn(node.get(PeerStatusService), 'agreesWith').mockReturnValue(false);
+    await after(40 * DAY);
+    agrees.mockReturnValue(true);
+    expect([await after(-40 * DAY), await after(BATCH_PAUSE_MS)]).toEqual([[], [TO_OWNER, TO_EXECUTOR]]);
   });
 
   it('waits while a peer is sending, and takes over when that one is gone', async () => {

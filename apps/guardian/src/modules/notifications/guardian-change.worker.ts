@@ -4,6 +4,7 @@ import type { RepeatingTask } from '../../platform/tasks/repeating-task.js';
 import { TaskRegistry } from '../../platform/tasks/task-registry.js';
 import { EpochTransitionService } from '../membership/epoch-transition.service.js';
 import { FederationService } from '../membership/federation.service.js';
+import { AgreedClockService } from '../peers/agreed-clock.service.js';
 import { MailQueueService } from './mail/mail-queue.service.js';
 import { BATCH_PAUSE_MS, GuardianChangeMailService } from './mail/guardian-change-mail.service.js';
 import { GuardianChangePushService } from './push/guardian-change-push.service.js';
@@ -23,6 +24,7 @@ export class GuardianChangeWorker implements OnApplicationBootstrap {
     private readonly turn: MailTurnService,
     private readonly mail: GuardianChangeMailService,
     private readonly push: GuardianChangePushService,
+    private readonly agreedClock: AgreedClockService,
     @Inject(LOG) log: Log,
     taskRegistry: TaskRegistry,
   ) {
@@ -43,6 +45,8 @@ export class GuardianChangeWorker implements OnApplicationBootstrap {
     await this.push.queueAll(signal);
     const change = await this.changes.findRecent();
     if (change === null || !(await this.queues.hasServer())) return;
-    if (await this.turn.isOwn(change, signal)) await this.mail.queueBatch(change);
+    if (!(await this.turn.isOwn(change, signal))) return;
+    // A batch dates the next one, for which the peers wait too.
+    if ((await this.agreedClock.confirm()) !== null) await this.mail.queueBatch(change);
   }
 }

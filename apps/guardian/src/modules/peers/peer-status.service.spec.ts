@@ -42,3 +42,12 @@ it.each([
   for (; second <= 2 * everySeconds; second++) status.noteRequest(1);
   expect(retriedAt).toEqual([0, everySeconds, 2 * everySeconds]);
 });
+
+it.each([5, -5])('forgets a peer’s outdated keys once its clock has moved by %i minutes', (minutes) => {
+  const clock = new FakeClock();
+  const status = new PeerStatusService(nothingStored, clock);
+  status.noteKeys(2, true);
+  expect(status.hasOutdatedKeys(2)).toBe(true);
+  clock.time += minutes * 60_000;
+  expect(status.hasOutdatedKeys(2)).toBe(false);
+});

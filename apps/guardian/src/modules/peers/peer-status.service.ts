@@ -84,7 +84,7 @@ export class PeerStatusService {
 
   /** Whether a peer recently called with outdated keys. It cannot announce a new address, so it may be unreachable. */
   hasOutdatedKeys(index: number): boolean {
-    return this.clock.now() - (this.#outdatedAt.get(index) ?? Number.NEGATIVE_INFINITY) < OUTDATED_FOR_MS;
+    return Math.abs(this.clock.now() - (this.#outdatedAt.get(index) ?? Number.NEGATIVE_INFINITY)) < OUTDATED_FOR_MS;
   }
 
   /** Records that a peer responded, even if with an error. */

@@ -43,3 +43,17 @@ it('needs a pass while a record is pending', async () => {
   await life.first.get(Database).write((tx) => life.first.get(PendingRecordService).add(tx, subject, ''));
   expect(await hasWork()).toBe(true);
 });
+
+it.each([
+  [1, true],
+  [11, false],
+  [-40 * 1440, false],
+])('leaves a locked record that was tried %i minutes ago: %s', async (minutes, isLeft) => {
+  const pending = life.first.get(PendingRecordService);
+  const subject = { kind: 'claim', id: encodeBase64url(systemRng.bytes(32)) } as const;
+  const tried = { reporters: [1, 2, 3, 4], at: life.clock.now() - minutes * 60_000 };
+  await life.first.get(Database).write((tx) => pending.save(tx, subject, { isLocked: true, cause: '', tried }));
+  await life.first.get(RecordWorker).catchUp();
+  const found = (await pending.page('claim', '', 10)).find((each) => each.subject.id === subject.id);
+  expect(found?.tried?.at === tried.at).toBe(isLeft);
+});

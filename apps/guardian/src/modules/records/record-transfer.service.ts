@@ -215,5 +215,5 @@ export class RecordTransferService {
 
 function isDue({ isLocked, tried }: PendingRecord, reporting: readonly number[], now: number): boolean {
   if (tried === null || reporting.some((index) => !tried.reporters.includes(index))) return true;
-  return reporting.length > 0 && now - tried.at >= (isLocked ? LOCKED_RETRY_MS : RETRY_MS);
+  return reporting.length > 0 && Math.abs(now - tried.at) >= (isLocked ? LOCKED_RETRY_MS : RETRY_MS);
 }

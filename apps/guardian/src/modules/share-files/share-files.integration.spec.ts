@@ -121,6 +121,19 @@ describe('when an operator creates share files', () => {
     await rm(join(folder, later));
   });
 
+  it.each([1, 2])('goes on after its clock was a year ahead, and keeps the %i files written last', async (keep) => {
+    clock.time += HOUR;
+    await console('PUT', '/schedule', schedule({ keep }));
+    const start = clock.time;
+    for (const days of [365, 1, 2]) {
+      clock.time = start + days * 24 * HOUR;
+      await run();
+    }
+    const named = (days: number) => new Date(start + days * 24 * HOUR).toISOString().slice(0, 19).replaceAll(':', '-');
+    const times = (await shareFiles()).sort().map((name) => name.split('.').at(-2));
+    expect(times).toEqual([1, 2].slice(-keep).map(named));
+  });
+
   it('keeps a schedule off that was turned off during a run', async () => {
     clock.time += 24 * HOUR;
     const running = run();

@@ -139,7 +139,7 @@ export class ShareScheduleWorker implements OnApplicationBootstrap {
     const { everyHours, madeAt, epoch } = stored;
     const { lacksParts } = this.federation;
     const isOutdated = !lacksParts && epoch < (await this.writer.epoch());
-    if (!isOutdated && madeAt !== null && this.clock.now() - madeAt < everyHours * HOUR_MS) return;
+    if (!isOutdated && madeAt !== null && Math.abs(this.clock.now() - madeAt) < everyHours * HOUR_MS) return;
     // A file without the new shares does not count for the new epoch.
     const after = { ...(await this.#make(stored)), ...(lacksParts ? { epoch } : {}) };
     await this.db.write(async (tx) => {
@@ -174,7 +174,7 @@ export class ShareScheduleWorker implements OnApplicationBootstrap {
         await noteLatestFile(tx, note);
         await this.files.noteFile(tx, { path: to, epoch: note.epoch, oldestEpoch: Math.min(note.epoch, ...held) });
       });
-      await this.#rotate(folder, stem, generation, keep);
+      await this.#rotate(folder, stem, { generation, time }, keep);
       const problem = await this.#addOpener(folder);
       return { ...stored, problem, madeAt: header.createdAt, epoch: header.place?.epoch ?? FOUNDING_EPOCH };
     } catch (cause) {
@@ -206,17 +206,23 @@ export class ShareScheduleWorker implements OnApplicationBootstrap {
   /**
    * Deletes only this guardian's scheduled files, which have a time in their name. Files of a later generation are
    * kept, because this machine may not know yet that it was replaced. A former machine's newer files do not count towards `keep`.
+   * Files dated after the latest go first, since a clock that was ahead named them.
    */
-  async #rotate(folder: string, stem: string, generation: number, keep: number): Promise<void> {
+  async #rotate(
+    folder: string,
+    stem: string,
+    latest: { generation: number; time: string },
+    keep: number,
+  ): Promise<void> {
     const own = (await readdir(folder)).flatMap((name) => {
       const found = name.startsWith(`${stem}.`) ? SCHEDULED.exec(name.slice(stem.length)) : null;
       const [of, time = ''] = [Number(found?.[1]), found?.[2]];
-      return of <= generation ? [{ path: join(folder, name), of, time }] : [];
+      return of <= latest.generation ? [{ path: join(folder, name), of, time, isAhead: time > latest.time }] : [];
     });
     const newer = await this.files.filterNewer(own.map(({ path }) => path));
     const sorted = own
       .filter(({ path }) => !newer.includes(path))
-      .sort((a, b) => a.of - b.of || (a.time < b.time ? -1 : 1));
+      .sort((a, b) => a.of - b.of || Number(b.isAhead) - Number(a.isAhead) || (a.time < b.time ? -1 : 1));
     await this.files.delete(sorted.slice(0, Math.max(0, sorted.length - keep)).map(({ path }) => path));
   }
 }

@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { utf8 } from '@wardkeep/crypto/internal';
-import { Clock } from '../../../platform/clock/clock.js';
+import { Clock, ClockWatch } from '../../../platform/clock/clock.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
 import { RetryLaterError } from '../../../platform/outbox/outbox.service.js';
 import type { RepeatingTask } from '../../../platform/tasks/repeating-task.js';
@@ -36,10 +36,12 @@ export class DirectAlertWorker {
 
   /** Each alert has its own task, so that a slow mail server delays no other channel. */
   add(alert: Alert): void {
+    const watch = new ClockWatch();
     let notBefore = 0;
     const task: RepeatingTask = this.taskRegistry.create({
       work: async (signal) => {
         const now = this.clock.now();
+        if (watch.wasSetBack(now)) notBefore = 0;
         if (now < Math.min(notBefore, alert.expiresAt)) {
           task.poke(Math.min(notBefore - now, SLOW_RETRY_MS));
           return;

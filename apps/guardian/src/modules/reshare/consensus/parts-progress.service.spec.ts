@@ -6,8 +6,8 @@ const [MINUTE, LARGEST] = [60_000, 16 * 1024 * 1024];
 const configOf = (...indexes: number[]) => ({ guardians: indexes.map((index) => ({ index })) });
 
 /** Guardian 3 is a newcomer, and the deadline is in a day. */
-async function minutesWaited({ late = 3, bytes = 4 * LARGEST, isUnreachable = false }): Promise<number> {
-  let now = 0;
+async function minutesWaited({ late = 3, bytes = 4 * LARGEST, isUnreachable = false, aheadMs = 0 }): Promise<number> {
+  let now = aheadMs;
   const record = {
     id: 'reshare',
     conductor: 1,
@@ -26,6 +26,8 @@ async function minutesWaited({ late = 3, bytes = 4 * LARGEST, isUnreachable = fa
   const progress = new PartsProgressService(
     ...(given as unknown as ConstructorParameters<typeof PartsProgressService>),
   );
+  await progress.isComplete(record);
+  now = 0;
   while (!(await progress.isComplete(record))) now += MINUTE;
   return now / MINUTE;
 }
@@ -37,4 +39,8 @@ it('delays the freeze for a newcomer’s downloads at the minimum rate, up to ha
 
 it.each([{ bytes: 4096 }, { late: 2 }, { isUnreachable: true }])('waits ten minutes with %j', async (options) => {
   expect(await minutesWaited(options)).toBe(10);
+});
+
+it('waits no longer for having begun while its clock was ahead', async () => {
+  expect(await minutesWaited({ bytes: 4096, aheadMs: 600 * MINUTE })).toBe(10);
 });

@@ -51,7 +51,7 @@ export class PartsProgressService {
     const { missing } = shortfallOf(record);
     const batches = [...record.batches.values()].filter(({ selected }) => selected !== null).length;
     const now = this.clock.now();
-    if (this.#dealt?.reshareId !== reshareId || this.#dealt.batches !== batches) {
+    if (this.#dealt?.reshareId !== reshareId || this.#dealt.batches !== batches || now < this.#dealt.at) {
       const neededMs = transferMs(await this.backups.sumCommittedBytes(this.db));
       const downloadMs = Math.round(Math.min(neededMs, (proposal.body.deadline - now) / 2));
       this.#dealt = { reshareId, batches, at: now, downloadMs };
