@@ -53,6 +53,18 @@ export const WARNING_LIVES: Readonly<Record<string, Script>> = {
     replace(2),
     wait(8),
   ),
+  'renewed-soon-after-recovery': script(
+    '2-of-3',
+    on('Ada', the.enrol, { terms: terms({ mail }), withWill: false }),
+    claim,
+    wait(2),
+    on('Ada', the.recover, { isDefault: false, isAll: true }),
+    on('Ada', the.renew, terms({ mail })),
+    hasMail(/Your backup was released/, 1, 3),
+    hasMail(/was replaced/, 0),
+    on('Ada', the.renew, terms({ mail })),
+    hasMail(/was replaced/, 3),
+  ),
   'paused-from-another-browser': script(
     '3-of-4',
     enrol('Ada'),

@@ -1,5 +1,5 @@
 // Promise 6: the changes of which the owner is told.
-import { admitsAnyone, type Item, type Policy } from './history.js';
+import { admitsAnyone, DAY, type Item, type Policy } from './history.js';
 
 export type Change = 'deletion' | 'loosening' | 'replacement';
 
@@ -20,12 +20,18 @@ export function isLooser({ form }: Item, { delayDays, will }: Policy, before: Po
   );
 }
 
+/** Whether the newest version is the first since a recovery, and at most a day later. The mail about the release has told her of it. */
+function endsRecovery({ form, versions, takeOvers }: Item): boolean {
+  const [before, newest, recovery] = [versions.at(-2)!, versions.at(-1)!, takeOvers.at(-1)];
+  return form !== 'will' && recovery !== undefined && before.at < recovery.at && newest.at <= recovery.at + DAY;
+}
+
 /** What has happened to an item since a time. The renewal with which a recovery ends is no news. */
 export function findChange(item: Item, since: number): Change | null {
   const isNew = ({ at }: { at: number }): boolean => at >= since;
   const { versions, policies, deletions, takeOvers } = item;
   if (deletions.some(isNew)) return 'deletion';
   if (takeOvers.some(isNew)) return null;
-  if (versions.slice(1).some(isNew)) return 'replacement';
+  if (versions.slice(1).some(isNew) && !endsRecovery(item)) return 'replacement';
   return policies.slice(1).some((each, at) => isNew(each) && isLooser(item, each, policies[at]!)) ? 'loosening' : null;
 }

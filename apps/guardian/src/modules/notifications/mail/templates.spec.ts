@@ -30,6 +30,13 @@ describe('when a notification is rendered', () => {
     expect(text).toContain('\nAnna: +41 44 111\n');
   });
 
+  it('tells her with a release of the renewal that has no mail of its own', () => {
+    const write = (language: string) => renderNotification({ ...ABOUT, event: 'released', language }).text;
+    expect([write('en'), write('es')]).toEqual(
+      ['can then replace it', 'puede sustituirla'].map((text) => expect.stringContaining(text)),
+    );
+  });
+
   it.each([
     ['recovery', 'owner'],
     ['inheritance', 'owner'],

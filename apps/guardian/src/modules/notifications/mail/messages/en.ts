@@ -62,7 +62,7 @@ export const en = {
   'recovery.ready':
     'Your backup at {federation} has been ready to recover since {date}, but has not been opened. The claim expires after a few weeks, and a new one would then be needed.',
   'recovery.released':
-    'Your guardians at {federation} have started releasing your backup to the person who claimed it.',
+    'Your guardians at {federation} have started releasing your backup to the person who claimed it. Their device can then replace it with a new version, without another mail to you.',
   'recovery.ended':
     'The claim to recover your backup at {federation} was stopped, declined or withdrawn, or has expired.',
   'recovery.overruled':

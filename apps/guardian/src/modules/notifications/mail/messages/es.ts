@@ -65,7 +65,7 @@ export const es: Messages = {
   'recovery.ready':
     'Su copia de seguridad en {federation} puede recuperarse desde el {date}, pero aún no se ha abierto. La solicitud caduca en unas semanas y entonces haría falta otra.',
   'recovery.released':
-    'Sus guardianes de {federation} han empezado a entregar su copia de seguridad a quien la solicitó.',
+    'Sus guardianes de {federation} han empezado a entregar su copia de seguridad a quien la solicitó. El dispositivo de esa persona puede sustituirla después por una nueva versión, sin que usted reciba otro correo.',
   'recovery.ended':
     'La solicitud para recuperar su copia en {federation} se ha detenido, rechazado o retirado, o ha caducado.',
   'recovery.overruled':
