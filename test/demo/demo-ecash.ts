@@ -113,6 +113,12 @@ async function inherit(scene: Scene, backup: string, left: number) {
   const claim = await claimAsHeir(invite, family, { heir: 'lars' });
   await decideOn(guardians, family, claim, { heir: 'lars', backup, seen: ['death', 'identity', 'appointment'] });
   await matchOnNumber(scene, claim.words);
+  // `--wait` waits for time to pass, and not for a match that is still on its way.
+  for (const { console, plan } of guardians.nodes)
+    await until(`${plan.name} to receive both matches`, async () => {
+      const { backups } = await console.send('case', { params: { claimId: claim.claimId } });
+      return backups.some(({ backupId, byName }) => backupId === backup && byName?.isMatched === true) || null;
+    });
   const [file, state] = [family.at('inherited.txt'), ['--state', family.device('lars')]];
   await mustSucceed('claim', 'status', '--wait', ...state);
   await mustSucceed('claim', 'recover', '--backup', backup, '--out', file, ...state);
