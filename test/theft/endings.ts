@@ -144,7 +144,8 @@ async function heirsInherit(history: History, isSettled: boolean): Promise<void>
     const isUntouched = isSettled || truth.stolenAt.size === 0 || truth.holders.get(item) === 'tablet';
     if (isUntouched && !rounds[0]!.includes(id))
       throw new Violation(isSettled ? 'no exit' : 'side effect', `${id} does not open to her heir in the usual time`);
-    if (rounds.some((each) => each.includes(id))) judge.served += 1;
+    // An override from the day of her death also undoes the updates that her wallet has made since.
+    if (truth.withLastSeed(item).some((version) => rounds.flat().includes(version.id))) judge.served += 1;
     else judge.heirFailed(item, heir);
   }
 }

@@ -2,7 +2,7 @@
 import { expect, it } from '@jest/globals';
 import { runInVirtualTime } from '../simulation/simulate.js';
 
-/** The shortest histories in which the search has found a fault of the rules. */
+/** The shortest histories in which the search has found a fault of the rules or of the judge. */
 const STORIES = [
   'he steals her phone; she dies; he names himself',
   'he steals her phone; he names himself; she reports; the claim is rejected',
@@ -44,6 +44,7 @@ const STORIES = [
   'he steals her phone; he names himself; he deletes her will; she adds a granddaughter; she recovers; she reports too early a date',
   'she drops her sentence; 8 days pass; she claims, and waits; he steals her phone; he replaces her wallet by name, with his number',
   'he steals her phone; he reports her phone as his, and recovers her wallet under his own name; he replaces her wallet by name, with her number; she opens a seed that is not hers',
+  'she drops her sentence; she dies; her wallet updates itself unattended; he steals her phone',
 ];
 
 it.each(STORIES)('keeps the seven properties when %s', (events) => {

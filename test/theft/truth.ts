@@ -82,6 +82,13 @@ export class Truth {
   }
 
   lastVersion = (item: string): Version => this.versionsOf(item).findLast(({ by }) => by === 'Ada')!;
+
+  /** Her last version, and those that it has updated unattended. They all hold the same seed and federations. */
+  withLastSeed(item: string): Version[] {
+    const own = this.versionsOf(item).filter(({ by }) => by === 'Ada');
+    return own.slice(own.findLastIndex(({ isUnattended }) => isUnattended !== true));
+  }
+
   lastChoice = (item: string): Heir | null => {
     const { meant, heir } = this.actsOn(item).findLast((act) => isHerChoice(act) || act.meant !== undefined)!;
     return meant ?? heir!;
