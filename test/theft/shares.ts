@@ -18,12 +18,12 @@ export const QUICK: Sample = {
 
 /** From a run of seeded histories. */
 export const SEEDED: Sample = {
-  histories: 2000,
+  histories: 50_000,
   risks: {
-    'nobody reported the theft while she lived': 224,
-    'guardians signed too late a date': 54,
-    'guardians signed too early a date in spite of the warning': 3,
-    'her last choice cannot be told from the thief’s': 22,
+    'nobody reported the theft while she lived': 5644,
+    'guardians signed too late a date': 1151,
+    'guardians signed too early a date in spite of the warning': 137,
+    'her last choice cannot be told from the thief’s': 561,
   },
 };
 
